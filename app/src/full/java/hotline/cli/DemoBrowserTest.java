@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import hotline.testkit.GateTest;
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
@@ -24,7 +26,21 @@ class DemoBrowserTest {
           "North's room sees the collision course",
           "South's room sees it",
           "Both pilots follow the advice",
-          "The collision is averted",
+          "Each side plans its sorties",
+          "Two sorties conflict",
+          "proposes to fly HAWK2",
+          "north presses Apply",
+          "One press has resolved it",
+          "RLF21 is 15 minutes late",
+          "north presses Ready",
+          "RLF21 is told to wait",
+          "north presses Take off at",
+          "RLF21 has its new time",
+          "The trails show how the jets avoid each other",
+          "The collision is averted. The jets passed");
+
+  private static final List<String> SHORT_CHAPTERS =
+      List.of(
           "broadly, so its route stays",
           "South asks for everything",
           "decides to suspend",
@@ -39,7 +55,11 @@ class DemoBrowserTest {
           "NOR3 climbs to FL160",
           "The line is open again",
           "wants the record to say",
-          "Verification catches the change");
+          "Verification catches the change",
+          "The sides divide the levels",
+          "NOR14 at FL330, in the levels of South",
+          "north presses Move",
+          "NOR14 moves to FL310");
 
   @GateTest
   @Test
@@ -64,12 +84,26 @@ class DemoBrowserTest {
           .as("a routine flight that was airborne from the start has been activated")
           .doesNotContain("RYR2497");
 
+      assertThat(page.locator("#chapters button").allInnerTexts())
+          .startsWith("A broad flight", "Suspension", "A forged record", "Divided levels");
+      PlaywrightAssertions.assertThat(page.locator("#chapters button").last())
+          .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
       assertThat(page.locator("#tasks li").count()).isEqualTo(4);
       assertThat(page.locator("#tasks [data-done]").count()).isZero();
       stopAndAnswer(visitor, page);
       callTheOtherRoom(visitor, page);
       declareFlight(visitor, page);
       page.locator("#tasks [data-done]").nth(3).waitFor();
+    }
+  }
+
+  @Test
+  void roomsShowTheClaimsOfTheShortChapters() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "broad,suspension,tampering,levels")) {
+      visitor.openGuide();
+      assertThat(visitor.assertClaimsAfter("#start", visitor::assertRoomFits))
+          .zipSatisfy(SHORT_CHAPTERS, (claim, expected) -> assertThat(claim).contains(expected));
+      assertThat(visitor.stopAndReadOutput()).doesNotContain("FAILED");
     }
   }
 
@@ -175,7 +209,7 @@ class DemoBrowserTest {
       assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
       assertThat(chapters)
-          .hasSize(11)
+          .hasSize(15)
           .contains("A conflict", "A STOP", "An incident", "Working group", "Cheating");
       chapters.remove("Busy sky");
       // The reverse of the usual order shows that no chapter depends on an earlier one.

@@ -41,16 +41,15 @@ class DemoPicturesTest {
 
   @Test
   void storyFitsIntoTwoMegabytes() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "collision,broad,suspension")) {
+    try (DemoVisitor visitor = DemoVisitor.start()) {
       Page page = begin(visitor);
       for (String title :
           List.of(
               "North's room sees",
-              "The collision is averted",
-              "broadly",
-              "South asks for everything",
-              "The keep-out still arrives",
-              "climbs to")) {
+              "Two sorties conflict",
+              "proposes to fly",
+              "is told to wait",
+              "The collision is averted")) {
         advanceTo(visitor, page, title);
         record(page);
       }

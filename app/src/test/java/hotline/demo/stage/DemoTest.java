@@ -41,18 +41,22 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("53 of 53 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("57 of 57 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
             "\n 2  North's room sees the collision course",
-            "The collision is averted",
+            "Two sorties conflict",
+            "One press has resolved it",
+            "RLF21 is told to wait",
+            "The collision is averted. The jets passed",
             "South asks for everything",
             "South has suspended the line",
             "The keep-out still arrives",
             "NOR3 climbs to FL160",
             "The line is open again",
             "Verification catches the change",
+            "NOR14 moves to FL310",
             "Two declared flights conflict: LDM118 and RYR248Z",
             "North moves LDM118",
             "STOP sounds in North's room",
@@ -71,7 +75,7 @@ class DemoTest {
     assertThat(result.output().strip()).endsWith("./hotline casebook");
     assertThat(result.output().lines().count())
         .as("the story and all chapters can be read in a few minutes")
-        .isLessThanOrEqualTo(75);
+        .isLessThanOrEqualTo(86);
     for (String party : List.of("north", "south")) {
       Path data = savedDataDirectory.resolve(party);
       assertThat(data.resolve("record/checkpoint")).exists();

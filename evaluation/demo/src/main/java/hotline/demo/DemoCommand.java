@@ -64,13 +64,13 @@ public final class DemoCommand implements Callable<Integer> {
   static final class PartWords implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Stream.of(DemoPart.values()).map(DemoPart::word).iterator();
+      return DemoPart.named().stream().map(DemoPart::word).iterator();
     }
   }
 
   @Override
   public Integer call() {
-    List<DemoPart> only = onlyParts.stream().map(this::parsePart).distinct().sorted().toList();
+    List<DemoPart> only = DemoPart.playedFor(onlyParts.stream().map(this::parsePart).toList());
     Output output =
         new Output(spec.commandLine().getOut(), Output.isColourEnabled(System.getenv()));
     boolean keepNodesRunning = !fast && Output.isOnTerminal();
@@ -94,7 +94,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private DemoPart parsePart(String word) {
-    for (DemoPart part : DemoPart.values()) {
+    for (DemoPart part : DemoPart.named()) {
       if (part.word().equals(word)) {
         return part;
       }

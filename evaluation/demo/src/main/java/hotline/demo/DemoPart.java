@@ -3,13 +3,19 @@ package hotline.demo;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The parts of the story, followed by the chapters that the visitor can choose afterwards. */
 enum DemoPart {
   COLLISION("Collision course"),
+  SORTIES("The day's sorties"),
+  READY("A late take-off"),
+  /** The end of {@link #COLLISION}, which has no name on the command line. */
+  PASSING("The jets pass"),
   BROAD("A broad flight"),
-  SUSPENSION("Suspension and keep-out"),
-  TAMPERING("Tampering"),
+  SUSPENSION("Suspension"),
+  TAMPERING("A forged record"),
+  LEVELS("Divided levels"),
   CONFLICT("A conflict"),
   STOP("A STOP"),
   CALL("A call"),
@@ -42,6 +48,18 @@ enum DemoPart {
 
   /** Returns the parts of the story, in order. */
   static List<DemoPart> story() {
-    return List.copyOf(EnumSet.range(COLLISION, TAMPERING));
+    return List.copyOf(EnumSet.range(COLLISION, PASSING));
+  }
+
+  /** Returns the parts that can be named on the command line. */
+  static List<DemoPart> named() {
+    return List.copyOf(EnumSet.complementOf(EnumSet.of(PASSING)));
+  }
+
+  /** Returns what is played for the named parts, in order. */
+  static List<DemoPart> playedFor(List<DemoPart> named) {
+    return Stream.of(values())
+        .filter(part -> named.contains(part == PASSING ? COLLISION : part))
+        .toList();
   }
 }

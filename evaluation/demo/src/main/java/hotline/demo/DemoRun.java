@@ -77,7 +77,7 @@ final class DemoRun implements AutoCloseable {
               page.playback(),
               folder.resolve("scratch"));
       releases = new DemoReleases(demo, sky);
-      DemoStory story = new DemoStory(setup, sky, folder.resolve(BUNDLE_FILE_NAME), parts);
+      DemoStory story = new DemoStory(setup, sky, folder.resolve(BUNDLE_FILE_NAME));
       ChapterRunner runner = new ChapterRunner(demo);
       runner.runChapters(story.preparation());
       inviteVisitor(demo, page);

@@ -17,10 +17,14 @@ import hotline.demo.chapter.FirstConflictChapter;
 import hotline.demo.chapter.GroupChapter;
 import hotline.demo.chapter.HostDownChapter;
 import hotline.demo.chapter.IncidentChapter;
+import hotline.demo.chapter.LateSortieChapter;
+import hotline.demo.chapter.LevelsChapter;
 import hotline.demo.chapter.NoticesChapter;
 import hotline.demo.chapter.OpeningChapter;
+import hotline.demo.chapter.PassingChapter;
 import hotline.demo.chapter.PositionsChapter;
 import hotline.demo.chapter.Setup;
+import hotline.demo.chapter.SortiesChapter;
 import hotline.demo.chapter.SpoofingChapter;
 import hotline.demo.chapter.StopChapter;
 import hotline.demo.chapter.SummaryChapter;
@@ -34,27 +38,25 @@ import java.util.List;
 
 /**
  * Creates the chapters of the demo. Each part needs only the preparation, so it can be played alone
- * or in any order.
+ * or in any order. Only {@link DemoPart#PASSING} must follow the collision.
  */
 final class DemoStory {
   private final Setup setup;
   private final DemoSky sky;
   private final Path bundle;
-  private final boolean includesTampering;
+  private final CollisionChapter collision;
   private final DemoIncident incident = new DemoIncident();
-  private final TamperingChapter tampering = new TamperingChapter();
 
   /**
    * Creates the story.
    *
    * @param bundle the file to which the incident is exported
-   * @param parts the parts that will be played first
    */
-  DemoStory(Setup setup, DemoSky sky, Path bundle, List<DemoPart> parts) {
+  DemoStory(Setup setup, DemoSky sky, Path bundle) {
     this.setup = setup;
     this.sky = sky;
     this.bundle = bundle;
-    this.includesTampering = parts.contains(DemoPart.TAMPERING);
+    this.collision = new CollisionChapter(sky);
   }
 
   /** Returns the chapters that run before the link is printed. */
@@ -65,7 +67,11 @@ final class DemoStory {
   /** Returns the chapters of a part. If one cannot be played, the rest must be skipped. */
   List<Chapter> chaptersOf(DemoPart part) {
     return switch (part) {
-      case COLLISION -> List.of(new CollisionChapter(sky));
+      case COLLISION -> List.of(collision);
+      case SORTIES -> List.of(new SortiesChapter());
+      case READY -> List.of(new LateSortieChapter());
+      case PASSING -> List.of(new PassingChapter(collision));
+      case LEVELS -> List.of(new LevelsChapter());
       case CONFLICT -> List.of(new FirstConflictChapter(sky));
       case STOP -> List.of(new StopChapter());
       case BROAD -> List.of(new BroadChapter());
@@ -75,10 +81,8 @@ final class DemoStory {
       case CROSSING -> List.of(new CrossingChapter(sky));
       case BUSY_SKY ->
           List.of(new NoticesChapter(), new ConflictsChapter(), new AmendmentsChapter(sky));
-      case SUSPENSION ->
-          List.of(
-              new SuspensionChapter(sky, includesTampering ? tampering::prepare : (_, _) -> {}));
-      case TAMPERING -> List.of(tampering);
+      case SUSPENSION -> List.of(new SuspensionChapter(sky));
+      case TAMPERING -> List.of(new TamperingChapter());
       case WARNING -> List.of(new TrafficChapter(sky));
       case HOST_DOWN -> List.of(new HostDownChapter());
       case CONDITIONS -> List.of(new ConditionsChapter());

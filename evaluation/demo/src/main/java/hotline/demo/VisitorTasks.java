@@ -68,8 +68,7 @@ final class VisitorTasks {
   }
 
   private static Caption invitation(String party) {
-    return Caption.of(
-            "Now it is your turn.", "Begin with New flight. To change rooms, click the small one.")
+    return Caption.of("Now it is your turn.", "Begin with New flight.")
         .pointingAt(party, ".bar a[href='/notices/new']", "New flight");
   }
 
@@ -130,7 +129,8 @@ final class VisitorTasks {
             .show(
                 Caption.of(
                         "The call from %s rings.".formatted(DemoNames.capitalise(call.from())),
-                        "Press F7 to answer. This room starts muted, because both share your microphone.")
+                        "Press F7 to answer. This room starts muted, because both share your"
+                            + " microphone.")
                     .pointingAt(call.to(), RoomElements.CALL_CARD, call.from()));
       } else if (call.id().equals(ringingCallId) && call.state() != CallViews.CallState.RINGING) {
         ringingCallId = null;

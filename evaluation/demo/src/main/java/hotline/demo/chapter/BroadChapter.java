@@ -8,7 +8,6 @@ import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
 import hotline.demo.stage.DemoNames;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The chapter in which North declares a broad flight. South asks for everything that it can, and
@@ -64,9 +63,7 @@ public final class BroadChapter implements Chapter {
             .showing(DemoNames.NORTH, page)
             .showing(DemoNames.SOUTH, page)
             .pointingAt(DemoNames.NORTH, "#main map-figure", ""));
-    String asked =
-        "South asks for everything, and learns only %d areas, which cover the %d squares."
-            .formatted(obtained.size(), Objects.requireNonNull(own.broad()).squares().size());
+    String asked = "South asks for everything, and learns only the squares.";
     demo.narrate(asked);
     demo.show(
         Caption.of(asked, "That is enough to keep clear. North can see that South has asked.")

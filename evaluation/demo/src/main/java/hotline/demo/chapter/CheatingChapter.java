@@ -1,8 +1,6 @@
 package hotline.demo.chapter;
 
 import hotline.api.request.RecordRequest;
-import hotline.api.view.TermsState;
-import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
 import hotline.casebook.guide.Caption;
 import hotline.cli.check.PublicCopy;
@@ -72,7 +70,8 @@ public final class CheatingChapter implements Chapter {
     try (HttpClient http = HttpClient.newHttpClient()) {
       Files.createDirectories(copy);
       Path terms =
-          Files.write(demo.scratchFolder().resolve("terms.cbor"), encodedTermsInForce(demo));
+          Files.write(
+              demo.scratchFolder().resolve("terms.cbor"), TermsChapter.termsInForce(demo).encode());
       Views.Entry old = southStatusEntry(demo);
       try (ParallelCalls both = new ParallelCalls(2)) {
         both.submit(() -> started.set(startCopyOfSouth(demo, copy)));
@@ -120,15 +119,6 @@ public final class CheatingChapter implements Chapter {
                 demo.north().client().line().troubles().stream()
                     .noneMatch(each -> each.code().equals("double-used")));
     demo.narrate("North's supervisor closes the warning about South's forgery. The proof remains.");
-  }
-
-  private static byte[] encodedTermsInForce(DemoContext demo) {
-    return demo.north().client().terms().currentTerms().stream()
-        .filter(each -> each.state() == TermsState.IN_FORCE)
-        .map(TermsViews.Terms::hash)
-        .findFirst()
-        .flatMap(hash -> demo.north().client().terms().termsBytes(hash))
-        .orElseThrow(() -> new DemoException("No terms are in force."));
   }
 
   /** Returns the entry that contains South's first status. */

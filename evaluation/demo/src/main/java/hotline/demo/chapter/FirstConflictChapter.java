@@ -56,7 +56,8 @@ public final class FirstConflictChapter implements Chapter {
     demo.showWhile(
         Caption.of(
                 "Each side declares one more flight.",
-                "Neither shows the other its route. Their servers exchange exact positions only where two flights come close.")
+                "Neither shows the other its route. Their servers exchange exact positions only"
+                    + " where two flights come close.")
             .pointingAt(DemoNames.NORTH, RoomElements.MAP, ""),
         () -> declareAndFindMove(demo));
     FlightViews.Conflict conflict = Objects.requireNonNull(foundConflict);

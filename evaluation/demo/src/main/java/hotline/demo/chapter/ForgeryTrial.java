@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Changes the ceiling of a keep-out in a copy of North's record, and runs {@code record verify} on
  * that copy and on both parties' own records. The three processes take several seconds, so they run
- * in the background, and an earlier chapter can start them.
+ * in the background.
  */
 final class ForgeryTrial {
   /** It differs from the true ceiling in one byte. */

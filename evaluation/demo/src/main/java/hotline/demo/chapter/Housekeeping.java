@@ -97,9 +97,15 @@ public final class Housekeeping {
     }
   }
 
-  /** Ends a flight. The request is refused if the flight has already ended, which is as good. */
+  /**
+   * Ends a flight. The request is refused if the flight has already ended, which is as good.
+   *
+   * @param entity empty if the flight was never declared
+   */
   static void endFlight(DemoParty side, String entity) {
-    Reply _ = side.client().submit(new NoticeRequest.ChangeState(entity, NoticeStatus.ENDED));
+    if (!entity.isEmpty()) {
+      Reply _ = side.client().submit(new NoticeRequest.ChangeState(entity, NoticeStatus.ENDED));
+    }
   }
 
   /** Confirms that a side's pilots have been told of the changes to their flights. */

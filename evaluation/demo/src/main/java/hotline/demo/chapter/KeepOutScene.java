@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * The scene in which South sends a keep-out on a suspended line. It affects two flights of North.
@@ -52,7 +51,6 @@ final class KeepOutScene {
   private static final Duration WAITING_TIME = Duration.ofMinutes(20);
 
   private final DemoSky sky;
-  private final BiConsumer<DemoContext, String> onKeepOut;
   private String airborneFlight = "";
   private String waitingFlight = "";
   private int aircraft;
@@ -61,9 +59,8 @@ final class KeepOutScene {
   private Set<String> namedAfterClimb = Set.of();
   private long reachedLevelFt;
 
-  KeepOutScene(DemoSky sky, BiConsumer<DemoContext, String> onKeepOut) {
+  KeepOutScene(DemoSky sky) {
     this.sky = sky;
-    this.onKeepOut = onKeepOut;
   }
 
   /** Declares North's two flights, which must happen before the suspension. */
@@ -122,7 +119,6 @@ final class KeepOutScene {
     wasAnswered = keepOut.hasReachedAllStates();
     climb(demo, keepOut);
     namedAfterClimb = affectedFlights(demo, keepOut);
-    onKeepOut.accept(demo, keepOut.id());
     demo.show(
         Caption.of(
                 "%s climbs to FL%d, 1,000 ft above the area."
@@ -172,11 +168,8 @@ final class KeepOutScene {
 
   /** Ends the flights, which would otherwise become overdue during the visitor's turn. */
   void endFlights(DemoContext demo) {
-    for (String flight : List.of(airborneFlight, waitingFlight)) {
-      if (!flight.isEmpty()) {
-        Housekeeping.endFlight(demo.north(), flight);
-      }
-    }
+    Housekeeping.endFlight(demo.north(), airborneFlight);
+    Housekeeping.endFlight(demo.north(), waitingFlight);
   }
 
   void checkResult(DemoChecks checks) {

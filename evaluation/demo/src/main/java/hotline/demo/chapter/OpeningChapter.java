@@ -53,7 +53,10 @@ public final class OpeningChapter implements Chapter {
     Caption caption =
         Caption.of(
                 "Hotline keeps aircraft apart when their operators do not trust each other.",
-                "North and South both fly over Switzerland. Each has a duty room and its own server, now running on your machine. In two minutes, you will see them cooperate, fall out, and still keep their aircraft apart. The background traffic was recorded in 2018.")
+                "North and South both fly over Switzerland. Each has a duty room and its own"
+                    + " server, now running on your machine. In two minutes, you will see them"
+                    + " avert a collision, plan their day and check a late take-off. The background"
+                    + " traffic was recorded in 2018.")
             .pointingAt(DemoNames.NORTH, RoomElements.MAP, "");
     demo.playback().show(caption);
   }

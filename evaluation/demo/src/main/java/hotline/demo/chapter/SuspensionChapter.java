@@ -27,7 +27,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,13 +44,8 @@ public final class SuspensionChapter implements Chapter {
   private @Nullable Reply replyToEndingNotice;
   private boolean wasNorthStillInForce;
 
-  /**
-   * Creates the chapter.
-   *
-   * @param onKeepOut receives the keep-out's id, so that a later chapter can begin its work early
-   */
-  public SuspensionChapter(DemoSky sky, BiConsumer<DemoContext, String> onKeepOut) {
-    this.keepOut = new KeepOutScene(sky, onKeepOut);
+  public SuspensionChapter(DemoSky sky) {
+    this.keepOut = new KeepOutScene(sky);
   }
 
   @Override

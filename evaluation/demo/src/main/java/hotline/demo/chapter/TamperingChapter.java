@@ -27,26 +27,17 @@ public final class TamperingChapter implements Chapter {
     return "Tampering: one changed byte is detected";
   }
 
-  /** Starts the verifications ahead of this chapter, so that the visitor does not wait for them. */
-  public void prepare(DemoContext demo, String keepOutId) {
-    if (trial == null) {
-      trial = ForgeryTrial.start(demo, keepOutId);
-    }
-  }
-
   private ForgeryTrial trial() {
     return Objects.requireNonNull(trial);
   }
 
   @Override
   public void perform(DemoContext demo) {
-    if (trial == null) {
-      prepare(demo, findKeepOut(demo).orElseGet(() -> addKeepOut(demo)));
-    }
+    trial = ForgeryTrial.start(demo, findKeepOut(demo).orElseGet(() -> addKeepOut(demo)));
     String page = "/messages/" + trial().keepOutId();
     demo.showWhile(
         Caption.of(
-                "Afterwards, somebody wants the record to say that the keep-out reached only %s."
+                "Somebody wants the record to say that South's keep-out reached only %s."
                     .formatted(ForgeryTrial.FORGED_CEILING),
                 "In a copy of North's data, they change the %s of entry %d."
                     .formatted(KeepOutScene.CEILING, trial().entryIndex()))

@@ -12,6 +12,7 @@ import hotline.cli.print.QuantityText;
 import hotline.cli.setup.FirstTerms;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
+import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.line.terms.AgreedLine;
@@ -87,6 +88,7 @@ public final class TermsChapter implements Chapter {
                 List.of(
                     DemoNames.AIRLIFT_CATEGORY,
                     DemoNames.PATROL_CATEGORY,
+                    DemoNames.TRAINING_CATEGORY,
                     DemoNames.TRANSIT_CATEGORY),
                 ZONE_DEFINITIONS,
                 REFERENCE_POINT_DEFINITIONS)
@@ -105,19 +107,13 @@ public final class TermsChapter implements Chapter {
     demo.north()
         .await(
             "the host begins the record", () -> demo.north().client().line().record().size() > 0);
-    demo.north().submitOrFail("propose terms", new TermsRequest.Propose(terms.encode()));
-    String hash = terms.hash().hex();
-    demo.narrate("North proposes terms " + QuantityText.shortId(hash) + " (proposing is signing):");
-    TermsViews.Terms seen = awaitTerms(demo.south(), hash, "PROPOSED");
+    TermsViews.Terms seen = propose(demo, terms);
     seen.clauses().stream()
         .map(Object::toString)
         .filter(clause -> !clause.startsWith("6.1 Party "))
         .map(TermsChapter::withoutCorners)
         .forEach(demo::addDetail);
-    demo.south()
-        .submitOrFail("sign the terms", new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, ""));
-    demo.parties().forEach(side -> awaitTerms(side, hash, "IN_FORCE"));
-    demo.narrate("South signs the same bytes, so the terms are in force on both sides.", Tone.GOOD);
+    sign(demo, terms);
     for (DemoParty side : demo.parties()) {
       for (String post : List.of(DemoNames.DUTY_POST, DemoNames.SUPERVISOR_POST)) {
         side.submitOrFail("take the watch", new WatchRequest.Take(post, side.officerName()));
@@ -129,6 +125,32 @@ public final class TermsChapter implements Chapter {
               + " takes the watch at both its posts, and sets its status to in force.");
     }
     demo.parties().forEach(TermsChapter::awaitStatuses);
+  }
+
+  /** Proposes terms as North, and returns them as South sees them. */
+  static TermsViews.Terms propose(DemoContext demo, Terms terms) {
+    demo.north().submitOrFail("propose terms", new TermsRequest.Propose(terms.encode()));
+    String hash = terms.hash().hex();
+    demo.narrate("North proposes terms " + QuantityText.shortId(hash) + " (proposing is signing).");
+    return awaitTerms(demo.south(), hash, "PROPOSED");
+  }
+
+  /** Signs proposed terms as South, and waits until they are in force on both sides. */
+  static void sign(DemoContext demo, Terms terms) {
+    String hash = terms.hash().hex();
+    demo.south()
+        .submitOrFail("sign the terms", new TermsRequest.Decide(hash, TermsRequest.Verb.SIGN, ""));
+    demo.parties().forEach(side -> awaitTerms(side, hash, "IN_FORCE"));
+    demo.narrate("South signs the same bytes, so the terms are in force on both sides.", Tone.GOOD);
+  }
+
+  static Terms termsInForce(DemoContext demo) {
+    return demo.north().client().terms().currentTerms().stream()
+        .filter(each -> each.state() == TermsState.IN_FORCE)
+        .findFirst()
+        .flatMap(each -> demo.north().client().terms().termsBytes(each.hash()))
+        .map(bytes -> Terms.decode(bytes).orElseThrow())
+        .orElseThrow(() -> new DemoException("No terms are in force."));
   }
 
   private static PositionSharing sharingOfPatrols(String from, String to) {

@@ -7,6 +7,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.Table;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -155,6 +156,17 @@ public final class DemoContext {
         Thread.currentThread().interrupt();
         throw new DemoException("The demo was interrupted.", e);
       }
+    }
+  }
+
+  /**
+   * Waits for a moment in the sky, which <i>Next</i> cannot bring closer. With {@code --fast}, it
+   * returns at once.
+   */
+  public void awaitTime(Instant time, String activity) {
+    if (!commentary.skipsPauses()) {
+      reportActivity(activity);
+      north.await("the aircraft fly on", () -> Instant.now().isAfter(time));
     }
   }
 

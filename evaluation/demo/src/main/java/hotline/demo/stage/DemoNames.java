@@ -16,6 +16,9 @@ public final class DemoNames {
   /** The category of flights that remain and operate in the area. */
   public static final String PATROL_CATEGORY = "patrol";
 
+  /** The category of the invented sorties. */
+  public static final String TRAINING_CATEGORY = "training";
+
   /** The zone to which the condition in the suspension chapter applies. */
   public static final String CONDITION_ZONE = "east";
 

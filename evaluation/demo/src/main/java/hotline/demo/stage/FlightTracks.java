@@ -38,15 +38,28 @@ public final class FlightTracks {
   /** Returns a level flight at 250 kt through a point, for the given times before and after it. */
   public static RecordedTrack straight(
       String callsign, TrackPoint through, double course, Duration before, Duration after) {
+    return straight(callsign, through, course, SPEED_KT, before, after);
+  }
+
+  /** Returns a level flight through a point, for the given times before and after it. */
+  public static RecordedTrack straight(
+      String callsign,
+      TrackPoint through,
+      double course,
+      int knots,
+      Duration before,
+      Duration after) {
+    double nanodegreesPerS = knots / 3_600.0 / 60 * 1e9;
     List<TrackPoint> points = new ArrayList<>();
     for (long s = -before.toSeconds(); s <= after.toSeconds(); s += POINT_INTERVAL_S) {
-      points.add(advance(through, course, s));
+      points.add(advance(through, course, nanodegreesPerS, s));
     }
     return new RecordedTrack(callsign, callsign, points);
   }
 
-  private static TrackPoint advance(TrackPoint from, double course, long seconds) {
-    double nanodegrees = SPEED_KT * seconds / 3_600.0 / 60 * 1e9;
+  private static TrackPoint advance(
+      TrackPoint from, double course, double nanodegreesPerS, long seconds) {
+    double nanodegrees = nanodegreesPerS * seconds;
     double radians = Math.toRadians(course);
     return new TrackPoint(
         from.timeUs() + seconds * 1_000_000,
@@ -111,11 +124,10 @@ public final class FlightTracks {
   private static RecordedTrack withTurn(RecordedTrack track, long fromUs, int target) {
     TrackPoint first = track.points().getFirst();
     TrackPoint last = track.points().getLast();
-    double course =
-        Math.toDegrees(
-            Math.atan2(
-                (last.lngNanodegrees() - first.lngNanodegrees()) * lngScale(first),
-                (double) (last.latNanodegrees() - first.latNanodegrees())));
+    double east = (last.lngNanodegrees() - first.lngNanodegrees()) * lngScale(first);
+    double north = (double) (last.latNanodegrees() - first.latNanodegrees());
+    double course = Math.toDegrees(Math.atan2(east, north));
+    double nanodegreesPerS = Math.hypot(east, north) * 1e6 / (last.timeUs() - first.timeUs());
     double turnMax = TURN_RATE_DEGREES_PER_S * POINT_INTERVAL_S;
     List<TrackPoint> points = new ArrayList<>();
     for (TrackPoint point : track.points()) {
@@ -123,7 +135,7 @@ public final class FlightTracks {
         points.add(point);
       } else {
         course += Math.clamp(Math.IEEEremainder(target - course, 360), -turnMax, turnMax);
-        points.add(advance(points.getLast(), course, POINT_INTERVAL_S));
+        points.add(advance(points.getLast(), course, nanodegreesPerS, POINT_INTERVAL_S));
       }
     }
     return new RecordedTrack(track.aircraft(), track.callsign(), points);

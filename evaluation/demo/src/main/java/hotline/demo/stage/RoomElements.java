@@ -1,10 +1,24 @@
 package hotline.demo.stage;
 
+import hotline.api.view.FlightMoves.SuggestedMove;
+
 /**
  * The CSS selectors of the console's elements at which captions point. {@code DemoBrowserTest}
  * fails if a caption's element is missing, out of view or says something else.
  */
 public final class RoomElements {
+  public static final String BOARD_PATH = "/flights";
+  public static final String TERMS_PATH = "/terms";
+
+  public static final String LAST_BOARD_ROW = "#main .board tbody tr:last-child";
+
+  /** The panel of the board that shows the selected flight. */
+  public static final String SELECTED_FLIGHT = "#selected";
+
+  public static final String APPLY_BUTTON = "#selected .chosen-move button";
+  public static final String LEVELS_PICTURE = "#main .level-picture";
+  public static final String LEVELS_FINDING = "#allocation";
+  public static final String LEVELS_BUTTON = "#main [data-key=levels] button";
   public static final String MAP = "#map-pane";
   public static final String SIDE_VIEW = "#side-view";
   public static final String ALARM_BANNER = ".alarm-banner";
@@ -32,6 +46,22 @@ public final class RoomElements {
 
   public static String messageCard(String id) {
     return card(":" + id);
+  }
+
+  /** Returns the address of the board with a flight selected. */
+  public static String boardSelecting(String entity) {
+    return "%s?select=flight:%s#flight-%s".formatted(BOARD_PATH, entity, entity);
+  }
+
+  /** Returns the address of the board with the outline of a move of a flight's first version. */
+  public static String boardOutlining(String entity, SuggestedMove move) {
+    return "%s?select=flight:%s&version=1&feet=%d&seconds=%d#flight-%s"
+        .formatted(BOARD_PATH, entity, move.feet(), move.seconds(), entity);
+  }
+
+  /** Returns the card of a flight that is about to take off. */
+  public static String takeOffCard(String entity) {
+    return "#todo .item[data-key^='take-off-'][data-key*='%s']".formatted(entity);
   }
 
   /** Returns the card that selects the given object on the map. */
