@@ -16,9 +16,9 @@ class AllocatedLevelsPageTest {
 
   private static final String SHEET =
       """
-      call sign|category|date|start UTC|route|level|speed
-      NOR7|transit|2030-03-04|06:30Z|Bern to Chur|FL330|420 kt
-      NOR8|transit|2030-03-04|09:00Z|Chur to Bern|FL300|420 kt
+      ref|call sign|category|date|start (UTC)|end (UTC)|from|to|level
+      1|NOR7|transit|2030-03-04|06:30|06:45|46.95 N 7.45 E|46.85 N 9.53 E|FL330
+      2|NOR8|transit|2030-03-04|09:00|09:15|46.85 N 9.53 E|46.95 N 7.45 E|FL300
       """
           .replace('|', '\t');
 
@@ -77,7 +77,7 @@ class AllocatedLevelsPageTest {
         assertThat(desk.locateAll("[name=levels]").first().inputValue()).isEqualTo("FL310");
 
         desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
-        desk.fillField("pasted", SHEET).pressButton("Read the text");
+        desk.fillField("pasted", SHEET).pressButton("Read the text").screenshot("import");
         desk.awaitText("main", "FL330 is in the levels of South");
         desk.page().getByText("FL330 is in the levels of South").scrollIntoViewIfNeeded();
         desk.screenshot("import");

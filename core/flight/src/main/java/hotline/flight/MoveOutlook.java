@@ -54,7 +54,7 @@ public final class MoveOutlook<K> {
   private final Granularity granularity;
   private final AgreedMinima minima;
   private final long nowUs;
-  private final Map<ExactVolume, DeclaredVolume> located = new IdentityHashMap<>();
+  private final IdentityHashMap<ExactVolume, DeclaredVolume> located = new IdentityHashMap<>();
 
   public MoveOutlook(
       List<Traffic<K>> traffic,

@@ -2,15 +2,15 @@ package hotline.node.service.common;
 
 import hotline.alarms.TitleNames;
 import hotline.api.input.FieldReader;
+import hotline.flight.AllocationCheck;
 import hotline.flight.FlownRoute;
 import hotline.flight.Heights;
-import hotline.flight.LevelCheck;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.Terms;
 import hotline.text.Sentence;
 import java.util.List;
 
-/** Describes the result of a {@link LevelCheck} for an officer. */
+/** Describes the result of a {@link AllocationCheck} for an officer. */
 public final class LevelWarnings {
   private static final int INTRUSIONS_NAMED_MAX = 4;
 
@@ -22,14 +22,15 @@ public final class LevelWarnings {
    * @return {@link Sentence#EMPTY} if the flight is known to keep out of other parties' levels
    */
   public static Sentence of(FlownRoute route, String party, Terms terms) {
-    return describe(LevelCheck.of(route, party, LevelAllocation.of(terms), Long.MIN_VALUE));
+    return describe(AllocationCheck.of(route, party, LevelAllocation.of(terms), Long.MIN_VALUE));
   }
 
   /** Names the first intrusions with the nearest own level of each, and says what is not known. */
-  public static Sentence describe(LevelCheck check) {
-    List<LevelCheck.Intrusion> intrusions = check.intrusions();
+  public static Sentence describe(AllocationCheck check) {
+    List<AllocationCheck.Intrusion> intrusions = check.intrusions();
     Sentence words = Sentence.EMPTY;
-    for (LevelCheck.Intrusion each : intrusions.stream().limit(INTRUSIONS_NAMED_MAX).toList()) {
+    for (AllocationCheck.Intrusion each :
+        intrusions.stream().limit(INTRUSIONS_NAMED_MAX).toList()) {
       words = words.followedBy(describe(each));
     }
     if (intrusions.size() > INTRUSIONS_NAMED_MAX) {
@@ -39,7 +40,7 @@ public final class LevelWarnings {
     return check.isKnown() ? words : words.followedBy(Sentence.of("own-level.not-known"));
   }
 
-  private static Sentence describe(LevelCheck.Intrusion intrusion) {
+  private static Sentence describe(AllocationCheck.Intrusion intrusion) {
     Sentence finding =
         Sentence.of(
             intrusion.isWhole() ? "own-level.intrudes" : "own-level.band",

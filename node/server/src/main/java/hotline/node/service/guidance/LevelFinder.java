@@ -6,8 +6,8 @@ import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.LevelFinding.Result;
 import hotline.api.view.PlanViews;
+import hotline.flight.AllocationCheck;
 import hotline.flight.FlightAirspace;
-import hotline.flight.LevelCheck;
 import hotline.flight.OtherPartyLevels;
 import hotline.line.notice.Notice;
 import hotline.line.terms.LevelAllocation;
@@ -74,16 +74,16 @@ final class LevelFinder {
         obstacles.isAirborne(flight)
             ? Micros.fromInstant(context.clock().instant())
             : Long.MIN_VALUE;
-    LevelCheck check =
-        LevelCheck.of(flight.airspace().flown(), context.party(), allocation, fromUs);
+    AllocationCheck check =
+        AllocationCheck.of(flight.airspace().flown(), context.party(), allocation, fromUs);
     Sentence words = LevelWarnings.describe(check);
     if (!check.intrudes()) {
       return check.isKnown()
           ? Optional.empty()
           : Optional.of(new LevelFinding(Result.NOT_KNOWN, words, null, false));
     }
-    List<LevelCheck.Intrusion> intrusions = check.intrusions();
-    boolean isInside = intrusions.stream().anyMatch(LevelCheck.Intrusion::isWhole);
+    List<AllocationCheck.Intrusion> intrusions = check.intrusions();
+    boolean isInside = intrusions.stream().anyMatch(AllocationCheck.Intrusion::isWhole);
     Result result = isInside ? Result.INSIDE : Result.OVERLAPS;
     Optional<Long> nearest = nearestChange(flight, check, offsetFeet);
     boolean isWithinLimits = nearest.filter(feet -> isMove(flight, feet, offsetFeet)).isPresent();
@@ -105,7 +105,7 @@ final class LevelFinder {
   }
 
   /** Returns the nearest change that the terrain allows, and prefers one that is a valid move. */
-  private Optional<Long> nearestChange(Flight flight, LevelCheck check, long offsetFeet) {
+  private Optional<Long> nearestChange(Flight flight, AllocationCheck check, long offsetFeet) {
     if (obstacles.isLinked(flight)) {
       return Optional.empty();
     }
@@ -136,7 +136,7 @@ final class LevelFinder {
   }
 
   private FlightObstacle.Choice toChoice(
-      Flight flight, List<LevelCheck.Intrusion> intrusions, long feet, FlightAirspace moved) {
+      Flight flight, List<AllocationCheck.Intrusion> intrusions, long feet, FlightAirspace moved) {
     List<String> levels =
         intrusions.stream()
             .map(each -> LevelWarnings.format(each.heights(), feet))

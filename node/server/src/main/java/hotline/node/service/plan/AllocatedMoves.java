@@ -2,7 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.alarms.TitleNames;
 import hotline.api.view.PlanViews;
-import hotline.flight.LevelCheck;
+import hotline.flight.AllocationCheck;
 import hotline.line.base.NoticeRef;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
@@ -48,7 +48,7 @@ final class AllocatedMoves {
   private final TrafficSurvey survey;
   private final String party;
   private final LevelAllocation allocation;
-  private final Map<NoticeRef, LevelCheck> checksByFlight = new HashMap<>();
+  private final Map<NoticeRef, AllocationCheck> checksByFlight = new HashMap<>();
 
   AllocatedMoves(TrafficSurvey survey, String party) {
     this.survey = survey;
@@ -57,18 +57,19 @@ final class AllocatedMoves {
   }
 
   /** Returns the check of a flight that has been added to the survey. */
-  LevelCheck checkOf(NoticeRef ref) {
+  AllocationCheck checkOf(NoticeRef ref) {
     return checksByFlight.computeIfAbsent(
         ref,
         _ -> {
           MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
-          return LevelCheck.of(flight.airspace().flown(), party, allocation, flight.movesFromUs());
+          return AllocationCheck.of(
+              flight.airspace().flown(), party, allocation, flight.movesFromUs());
         });
   }
 
   /** Returns a problem in which no flight moves into another party's levels. */
   PlanningProblem<NoticeRef> restrict(PlanningProblem<NoticeRef> problem) {
-    return LevelCheck.restrict(problem, this::checkOf);
+    return AllocationCheck.restrict(problem, this::checkOf);
   }
 
   /**
@@ -102,7 +103,8 @@ final class AllocatedMoves {
     if (allocation.isEmpty()) {
       return Optional.empty();
     }
-    Resolution<NoticeRef> resolution = Planner.resolveOne(LevelCheck.unrestrict(problem), flight);
+    Resolution<NoticeRef> resolution =
+        Planner.resolveOne(AllocationCheck.unrestrict(problem), flight);
     return Optional.ofNullable(resolution.displacements().get(flight))
         .filter(_ -> resolution.remaining().isEmpty())
         .map(move ->

@@ -66,7 +66,7 @@ final class MoveSearches {
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");
       }
-      if (meetsOwnFlight && parting.isEmpty() && !found.moves().isEmpty()) {
+      if (meetsOwnFlight && parting.isEmpty() && !moves.isEmpty()) {
         Sentence remains = Sentence.of("meeting.remains");
         caution = caution == null ? remains : caution.followedBy(remains);
       }

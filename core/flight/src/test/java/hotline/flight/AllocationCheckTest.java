@@ -15,7 +15,7 @@ import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
-import hotline.flight.LevelCheck.Intrusion;
+import hotline.flight.AllocationCheck.Intrusion;
 import hotline.flight.SortieBuilder.Level;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
  * Tests flights against an allocation between 7 and 9 degrees east. North has FL300-310 and
  * FL360-370, and South has FL200-280, FL330-340 and FL390-400.
  */
-class LevelCheckTest {
+class AllocationCheckTest {
   private static final long MINUTE_US = 60_000_000;
   private static final long START_US = 30_000_000 * MINUTE_US;
   private static final long NEVER = Long.MIN_VALUE;
@@ -150,8 +150,8 @@ class LevelCheckTest {
             .build(""));
   }
 
-  private static LevelCheck check(FlownRoute route) {
-    return LevelCheck.of(route, "north", ALLOCATION, NEVER);
+  private static AllocationCheck check(FlownRoute route) {
+    return AllocationCheck.of(route, "north", ALLOCATION, NEVER);
   }
 
   @Test
@@ -168,7 +168,7 @@ class LevelCheckTest {
                 .map(own -> own - level)
                 .sorted(Comparator.comparingLong(Math::abs))
                 .toList();
-        LevelCheck check = check(isEastbound ? eastAt(feet) : path(8.8, 7.2, feet, feet));
+        AllocationCheck check = check(isEastbound ? eastAt(feet) : path(8.8, 7.2, feet, feet));
         assertThat(check.intrudes()).as("%d ft", feet).isEqualTo(isSouths);
         assertThat(check.changesToOwnLevels()).as("%d ft", feet).isEqualTo(expected);
         assertThat(check.isKnown()).isTrue();
@@ -191,14 +191,15 @@ class LevelCheckTest {
     assertThat(check(path(5, 7.5, 33_000, 33_000)).intrudes()).isTrue();
     assertThat(check(path(4, 8.5, 33_000, 33_000, 37_000, 37_000)).intrudes()).isFalse();
     FlownRoute leaving = path(8.5, 12, 33_000, 33_000);
-    assertThat(LevelCheck.of(leaving, "north", ALLOCATION, START_US).intrudes()).isTrue();
-    assertThat(LevelCheck.of(leaving, "north", ALLOCATION, START_US + 15 * MINUTE_US).intrudes())
+    assertThat(AllocationCheck.of(leaving, "north", ALLOCATION, START_US).intrudes()).isTrue();
+    assertThat(
+            AllocationCheck.of(leaving, "north", ALLOCATION, START_US + 15 * MINUTE_US).intrudes())
         .isFalse();
   }
 
   @Test
   void sortieGetsALevelForEachLegAndAMoveOnlyIfItSuitsThemAll() {
-    LevelCheck both = check(sortie("FL330", "FL330", "FL340"));
+    AllocationCheck both = check(sortie("FL330", "FL330", "FL340"));
     assertThat(both.intrusions())
         .extracting(each -> each.heights().floor(), each -> each.ownLevelChangeFeet().getAsLong())
         .containsExactly(tuple(33_000L, -2_000L), tuple(33_000L, -2_000L), tuple(34_000L, 2_000L));
@@ -215,7 +216,7 @@ class LevelCheckTest {
         .singleElement()
         .matches(Intrusion::isWhole);
     assertThat(check(band(33_000, 34_000)).changesToOwnLevels()).containsExactly(3_000L, -3_000L);
-    LevelCheck tall = check(band(10_000, 37_000));
+    AllocationCheck tall = check(band(10_000, 37_000));
     assertThat(tall.intrusions()).singleElement().matches(each -> !each.isWhole());
     assertThat(tall.changesToOwnLevels()).isEmpty();
     assertThat(tall.ownersEnteredBy(1_000)).isEmpty();
@@ -224,7 +225,7 @@ class LevelCheckTest {
 
   @Test
   void otherHeightReferencesAreNotKnownWithinTheZone() {
-    LevelCheck inside = check(block(Datum.W84, 8, 10_000_000, 10_300_000));
+    AllocationCheck inside = check(block(Datum.W84, 8, 10_000_000, 10_300_000));
     assertThat(inside.isKnown()).isFalse();
     assertThat(inside.intrudes()).isFalse();
     assertThat(check(block(Datum.W84, 12, 10_000_000, 10_300_000)).isKnown()).isTrue();
@@ -238,7 +239,7 @@ class LevelCheckTest {
             .movedInFlight(new Displacement(-2_000, 0), nowUs, nowUs)
             .orElseThrow();
     assertThat(moved.declared()).anyMatch(each -> each.path() == null);
-    assertThat(LevelCheck.of(moved.flown(), "north", ALLOCATION, nowUs).intrudes()).isFalse();
+    assertThat(AllocationCheck.of(moved.flown(), "north", ALLOCATION, nowUs).intrudes()).isFalse();
   }
 
   /** Returns North's flight against a block of South that outlasts every change of time. */
@@ -252,7 +253,7 @@ class LevelCheckTest {
             false,
             false,
             new MoveConstraints(any, any, true, OptionalLong.empty()));
-    return LevelCheck.restrict(
+    return AllocationCheck.restrict(
         new PlanningProblem<>(
             List.of(flight),
             List.of(new OtherFlight<>(1, PlannerFlights.toFlightVolumes(other.volumes()))),
@@ -266,7 +267,7 @@ class LevelCheckTest {
   @Test
   void plannerPassesOverAnotherPartysLevels() {
     PlanningProblem<Integer> problem = problem(eastAt(31_000), band(24_000, 31_500));
-    assertThat(Planner.resolve(LevelCheck.unrestrict(problem)).displacements().values())
+    assertThat(Planner.resolve(AllocationCheck.unrestrict(problem)).displacements().values())
         .containsExactly(new Displacement(2_000, 0));
     assertThat(Planner.resolve(problem).displacements().values())
         .containsExactly(new Displacement(4_000, 0));
@@ -280,12 +281,12 @@ class LevelCheckTest {
     assertThat(plan.remaining())
         .extracting(Resolution.RemainingConflict::reason)
         .containsExactly(Obstacle.ALLOCATED);
-    assertThat(Planner.resolve(LevelCheck.unrestrict(problem)).remaining()).isEmpty();
+    assertThat(Planner.resolve(AllocationCheck.unrestrict(problem)).remaining()).isEmpty();
   }
 
   @Test
   void flightInAnotherPartysLevelsMayWaitButNotTakeAnotherOfThem() {
-    LevelCheck check = check(eastAt(25_000));
+    AllocationCheck check = check(eastAt(25_000));
     assertThat(check.ownersEnteredBy(0)).isEmpty();
     assertThat(check.ownersEnteredBy(2_000)).containsExactly("south");
     assertThat(check.ownersEnteredBy(6_000)).isEmpty();

@@ -23,7 +23,7 @@ import java.util.stream.LongStream;
  * <p>The result is advice. It never decides whether two flights conflict, or whether an enquiry is
  * sent, because another party may ignore the allocation. Instances are immutable.
  */
-public final class LevelCheck {
+public final class AllocationCheck {
   private static final long CHANGE_STEP_FEET = 100;
   private static final long CHANGE_MAX_FEET = 40_000;
 
@@ -86,7 +86,7 @@ public final class LevelCheck {
   private final List<Leg> legs;
   private final boolean isKnown;
 
-  private LevelCheck(List<Leg> legs, boolean isKnown) {
+  private AllocationCheck(List<Leg> legs, boolean isKnown) {
     this.legs = legs;
     this.isKnown = isKnown;
   }
@@ -98,10 +98,10 @@ public final class LevelCheck {
    * @param fromUs the time before which the flight is ignored, or {@link Long#MIN_VALUE} if it has
    *     not started
    */
-  public static LevelCheck of(
+  public static AllocationCheck of(
       FlownRoute route, String party, LevelAllocation allocation, long fromUs) {
     if (allocation.isEmpty()) {
-      return new LevelCheck(List.of(), true);
+      return new AllocationCheck(List.of(), true);
     }
     record Key(Heights heights, Direction direction) {}
     Map<Key, Set<Share>> sharesByLeg = new LinkedHashMap<>();
@@ -128,7 +128,7 @@ public final class LevelCheck {
                         .filter(share -> !share.party().equals(party))
                         .toList()))
             .toList();
-    return new LevelCheck(legs, isKnown);
+    return new AllocationCheck(legs, isKnown);
   }
 
   /**
@@ -209,7 +209,7 @@ public final class LevelCheck {
    * @param checks gives the check of a flight that may move; it is called for each move considered
    */
   public static <K> PlanningProblem<K> restrict(
-      PlanningProblem<K> problem, Function<K, LevelCheck> checks) {
+      PlanningProblem<K> problem, Function<K, AllocationCheck> checks) {
     return problem.withRestrictions((flight, move) -> {
       Permission permission = problem.restrictions().permissionToMove(flight, move);
       return permission == Permission.ALLOWED
