@@ -60,6 +60,11 @@ public final class TakeOffCheck<K> {
 
     /** Returns whether all volumes of other parties that are near a route are known. */
     boolean areKnownAlong(FlownRoute route);
+
+    /** Returns {@link AllocationCheck#changesToOwnLevels} for the checked flight. */
+    default List<Long> changesToOwnLevels() {
+      return List.of();
+    }
   }
 
   /** The outcome of a check. */
@@ -76,7 +81,8 @@ public final class TakeOffCheck<K> {
    *
    * @param inTheWay the flights with which a take-off now conflicts
    * @param later the shortest wait that clears the flight; empty if none is needed or found
-   * @param otherLevel the best level for a take-off now; empty if none is needed or found
+   * @param otherLevel the best level for a take-off now; empty if none is needed or found. A flight
+   *     in another party's levels is offered an own level even if nothing is in its way
    */
   public record Answer<K>(
       Outcome outcome, List<K> inTheWay, Optional<Option> later, Optional<Option> otherLevel) {}
@@ -154,10 +160,10 @@ public final class TakeOffCheck<K> {
     boolean isKnown = surroundings.areKnownAlong(route);
     if (inTheWay.isEmpty() && !surroundings.obstruct(route)) {
       Outcome outcome = isKnown ? Outcome.NO_KNOWN_CONFLICT : Outcome.NOT_KNOWN;
-      return new Answer<>(outcome, inTheWay, Optional.empty(), Optional.empty());
+      return new Answer<>(outcome, inTheWay, Optional.empty(), findOwnLevel());
     }
     Optional<Option> later = findShortestWait();
-    Optional<Option> level = findBestLevel();
+    Optional<Option> level = findOwnLevel().or(this::findBestLevel);
     Outcome outcome;
     if (later.isPresent() && (level.isEmpty() || isPreferred(later.get(), level.get()))) {
       outcome = Outcome.WAIT;
@@ -183,6 +189,12 @@ public final class TakeOffCheck<K> {
     return LongStream.iterate(firstUs, us -> us <= lastUs, us -> us + MINUTE_US)
         .mapToObj(us -> freeOption(us, 0))
         .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private Optional<Option> findOwnLevel() {
+    return surroundings.changesToOwnLevels().stream()
+        .flatMap(feet -> freeOption(now.takeOffUs(), feet).stream())
         .findFirst();
   }
 

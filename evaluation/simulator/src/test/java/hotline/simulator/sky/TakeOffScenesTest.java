@@ -53,6 +53,50 @@ class TakeOffScenesTest extends LateRouteScenes {
   }
 
   @Test
+  void lateSortieWaitsUntilItsOrbitIsFreeAndKeepsItsLegs() {
+    String base = SceneArea.place(0, 0).typedPlace();
+    String orbit = SceneArea.place(0, 35).typedPlace();
+    String legs =
+        "%s [take off 500 ft, 300 kt, rate 3000 ft/min] to %s [FL150, stay 5 min, 4 NM] to %s [land 500 ft]"
+            .formatted(base, orbit, base);
+    var route =
+        new NoticeRequest.Route(
+            List.of(legs), null, null, null, at(-1_200).toString(), null, null);
+    southDeclares(CROSSING.from(200).until(480));
+    String flight =
+        northDeclares(NoticeRequest.Declare.builder("transit").label("RLF21").route(route));
+    scene.playUntil(0);
+
+    TakeOffOption wait =
+        ready(flight).options().stream()
+            .filter(each -> each.choice() == TakeOffChoice.WAIT)
+            .findAny()
+            .orElseThrow();
+    accept(flight, TakeOffChoice.WAIT);
+    scene.playUntil(10);
+
+    var entered = scene.north.api().notices().enteredFlight(flight, 2).orElseThrow();
+    assertThat(wait.at()).isBetween(at(60), at(600));
+    assertThat(entered.start()).isEqualTo(wait.at());
+    assertThat(entered.sortie()).isNotNull();
+    assertThat(own(flight).conflicts()).isZero();
+  }
+
+  @Test
+  void partyThatCannotReachTheHostIsOfferedNothing() {
+    scene.south.submits(northbound(-300, 40).build());
+    scene.playUntil(0);
+    String flight = scene.south.api().notices().notices(false).getFirst().entity();
+    scene.sky().cutLink("north", "south");
+    scene.playUntil(60);
+
+    var _ = scene.sky().submit("south", new NoticeRequest.Ready(flight));
+
+    assertThat(scene.south.api().departures().takeOff(flight).orElseThrow().answer())
+        .matches(each -> each.result() == TakeOffResult.NOT_KNOWN && each.options().isEmpty());
+  }
+
+  @Test
   void flightWithATrackHasNotMissedItsStart() {
     cruising("HAWK1", 0);
     var _ = declare(-240, 40, false);

@@ -150,10 +150,11 @@ final class TakeOffAnswers {
 
   private List<Candidate> candidatesOf(
       TakeOffSurvey survey, TakeOffCheck.Answer<NoticeRef> answer) {
-    if (answer.outcome() == Outcome.NO_KNOWN_CONFLICT) {
-      return List.of(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.now")));
-    }
     List<Candidate> all = new ArrayList<>();
+    boolean isClear = answer.outcome() == Outcome.NO_KNOWN_CONFLICT;
+    if (isClear) {
+      all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.now")));
+    }
     answer
         .later()
         .ifPresent(each -> {
@@ -169,7 +170,7 @@ final class TakeOffAnswers {
         });
     // An exact flight that leaves regardless is activated. A broad one must not be, but this node
     // still needs its real time.
-    if (survey.now.airspace().isBroad() && !survey.now.amends()) {
+    if (!isClear && survey.now.airspace().isBroad() && !survey.now.amends()) {
       all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.anyway")));
     }
     return all;

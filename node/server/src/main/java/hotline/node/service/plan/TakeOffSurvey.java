@@ -187,6 +187,11 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
   }
 
   @Override
+  public List<Long> changesToOwnLevels() {
+    return survey.levels().checkOf(retimed.ref()).changesToOwnLevels();
+  }
+
+  @Override
   public boolean areKnownAlong(FlownRoute route) {
     return gaps.isEmpty()
         && (hasAllAnswers || (now.airspace().isBroad() && partiesYetToAnswer(route).isEmpty()));

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
 import hotline.api.query.FlightCheck;
+import hotline.api.Reply;
 import hotline.api.query.LineApi;
+import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
 import hotline.api.request.StatusRequest;
@@ -117,6 +119,30 @@ class AllocatedLevelsTest {
                 .anyMatch(
                     each -> each.ownEntity().equals(flight) && each.certainty() == Certainty.EXACT),
         "the conflict is known exactly");
+  }
+
+  @Test
+  void readyOffersTheNearestOwnLevelToAFlightThatHasNoConflict() {
+    Instant soon = Instant.now().plus(10, ChronoUnit.MINUTES);
+    List<String> points = List.of("47.0 N 7.6 E", "47.0 N 8.4 E");
+    String end = soon.plus(10, ChronoUnit.MINUTES).toString();
+    var route = new NoticeRequest.Route(points, "FL330", null, null, soon.toString(), end, null);
+    String flight =
+        declare(
+            line.north(), NoticeRequest.Declare.builder("transit").label("R1").route(route).build());
+
+    Reply answer = line.north().submit(new NoticeRequest.Ready(flight));
+    assertThat(answer.sentence().toString())
+        .startsWith("No known conflict")
+        .contains("FL330 is in the levels of South");
+    assertThat(line.north().departures().takeOff(flight).orElseThrow().answer().options())
+        .extracting(each -> each.words().toString())
+        .containsExactly("Take off now", "Now at FL310");
+    assertSucceeded(
+        line.north().submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.LEVEL, null)));
+
+    assertThat(line.north().notices().enteredFlight(flight, 2).orElseThrow().levels())
+        .isEqualTo("FL310");
   }
 
   @Test
