@@ -1,5 +1,6 @@
 <%-- One row of a spreadsheet, with its conflicts. --%>
 @import hotline.api.query.ImportApi
+@import hotline.api.view.LevelFinding
 @import hotline.api.view.SpreadsheetViews
 @import hotline.console.notice.BroadText
 @import hotline.console.page.Format
@@ -30,7 +31,11 @@
     @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
     @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</b></p>@endfor
     @for(var note : item.notes())
-      <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>
+      @if(note.key().equals(LevelFinding.IMPORT_KEY))
+        <p><b>${page.localise(note)}</b></p>
+      @else
+        <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>
+      @endif
     @endfor
   </td>
 </tr>

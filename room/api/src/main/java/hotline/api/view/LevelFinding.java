@@ -15,6 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record LevelFinding(
     Result result, Sentence words, FlightObstacle.@Nullable Choice choice, boolean withinLimits) {
+  /** The key of the note in an import's review that a flight is in another party's levels. */
+  public static final String IMPORT_KEY = "own-level.import";
+
+  /** Returns the finding as a note in the review of an import, which checks no move. */
+  public Sentence describeForImport() {
+    return result == Result.INSIDE ? Sentence.of(IMPORT_KEY, words) : words;
+  }
+
   /** How the flight relates to the levels of the other parties. */
   public enum Result {
     /** It cruises or stays in them. */

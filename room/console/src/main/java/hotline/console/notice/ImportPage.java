@@ -1,5 +1,6 @@
 package hotline.console.notice;
 
+import hotline.api.view.LevelFinding;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
@@ -166,7 +167,7 @@ public record ImportPage(
               Stream.concat(
                   Stream.concat(
                       preview.crossings().stream().map(each -> each.words()),
-                      Stream.ofNullable(preview.levels()).map(each -> each.words())),
+                      Stream.ofNullable(preview.levels()).map(LevelFinding::describeForImport)),
                   Stream.ofNullable(preview.broad()).flatMap(each -> each.brokenRules().stream())))
           .toList();
     } catch (RefusedException refused) {
