@@ -60,8 +60,7 @@ class TakeOffScenesTest extends LateRouteScenes {
         "%s [take off 500 ft, 300 kt, rate 3000 ft/min] to %s [FL150, stay 5 min, 4 NM] to %s [land 500 ft]"
             .formatted(base, orbit, base);
     var route =
-        new NoticeRequest.Route(
-            List.of(legs), null, null, null, at(-1_200).toString(), null, null);
+        new NoticeRequest.Route(List.of(legs), null, null, null, at(-1_200).toString(), null, null);
     southDeclares(CROSSING.from(200).until(480));
     String flight =
         northDeclares(NoticeRequest.Declare.builder("transit").label("RLF21").route(route));

@@ -1,6 +1,5 @@
 package hotline.console.notice;
 
-import hotline.api.view.LevelFinding;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
@@ -15,6 +14,7 @@ import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.BroadViews.FlightCounts;
+import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.console.map.MapDrawing;

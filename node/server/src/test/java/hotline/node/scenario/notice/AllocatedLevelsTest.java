@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
 import hotline.api.query.FlightCheck;
-import hotline.api.Reply;
 import hotline.api.query.LineApi;
 import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.request.NoticeRequest;
@@ -129,7 +128,8 @@ class AllocatedLevelsTest {
     var route = new NoticeRequest.Route(points, "FL330", null, null, soon.toString(), end, null);
     String flight =
         declare(
-            line.north(), NoticeRequest.Declare.builder("transit").label("R1").route(route).build());
+            line.north(),
+            NoticeRequest.Declare.builder("transit").label("R1").route(route).build());
 
     Reply answer = line.north().submit(new NoticeRequest.Ready(flight));
     assertThat(answer.sentence().toString())
@@ -142,7 +142,7 @@ class AllocatedLevelsTest {
         line.north().submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.LEVEL, null)));
 
     assertThat(line.north().notices().enteredFlight(flight, 2).orElseThrow().levels())
-        .isEqualTo("FL310");
+        .containsExactly("FL310");
   }
 
   @Test
