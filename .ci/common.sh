@@ -105,14 +105,14 @@ modules_of() {
     case $1 in
       "" | *[!A-Za-z0-9]*) false ;;
       "${module##*/}") true ;;
-      release) [ "$module" = testkit ] ;;
+      jdk17 | release) [ "$module" = testkit ] ;;
       browser) grep -rqs '^@InBrowser' "$module/src" ;;
       *Test) find "$module/src" -name "$1.java" | grep -q . ;;
       *) find "$module/src" -path "*/java/hotline/$1" ! -path '*/src/main/*' | grep -q . ;;
     esac && echo "$module"
   done | grep . ||
     refuse "$1 is not a part of the suites. Name a test class, or one of these: $(
-      bin/modules | sed 's|.*/||' | tr '\n' ' ')browser release"
+      bin/modules | sed 's|.*/||' | tr '\n' ' ')browser jdk17 release"
 }
 
 # Prints the number that selects the gate's seeds: the day of the latest commit, counted from 1970.

@@ -27,6 +27,7 @@ record SuiteRunner(Suite suite, Path root, ResultFile results, PrintStream out) 
       List.of(
           new Job.Script(".ci/scripts", List.of("browser")),
           new Job.Script(".ci/fuzz", List.of("traffic")),
+          new Job.Script(".ci/jdk17", List.of("jdk17")),
           new Job.Script("release/test/run", List.of("release")));
 
   /**
