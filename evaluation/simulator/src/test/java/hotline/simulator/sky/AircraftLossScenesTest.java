@@ -107,7 +107,7 @@ class AircraftLossScenesTest extends OwnAircraftScenes {
         cruising("HAWK1", 0).at(20).seenBy(RADAR),
         cruising("HAWK2", 0.3).at(20).seenBy(RADAR).at(90).vanishes());
     scene.playUntil(170);
-    scene.assertSounds().singleElement().matches(each -> each.matches("OWN_AIRCRAFT_LOST.*HAWK2"));
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK2");
   }
 
   @Test

@@ -23,7 +23,7 @@ class AreaScenesTest {
     scene.aircraft("OTHER", -12, 0).flies(90, 300, 15_000);
     scene.north.closes(circle(5));
     scene.playUntil(35);
-    scene.mustHaveSounded(15, 35, "OTHER");
+    scene.mustHaveSounded(15, 35, "PROXIMITY .*keep-out: OTHER");
   }
 
   @Test
@@ -87,7 +87,7 @@ class AreaScenesTest {
     scene.playWithout(SceneFeed.ADSB, 130);
     scene.playUntil(145);
 
-    scene.mustHaveSounded(130, 145, "has crossed River");
+    scene.mustHaveSounded(130, 145, "PROXIMITY .*HAWK1 has crossed River");
     assertThat(scene.log(EncounterKind.CROSSING)).hasSize(1);
   }
 
@@ -102,6 +102,6 @@ class AreaScenesTest {
         .allMatch(each -> each.state() == AlertState.PAST);
     scene.restartNorth();
     scene.playUntil(90);
-    scene.mustHaveSounded(55, 90, "SECOND");
+    scene.mustHaveSounded(55, 90, "PROXIMITY.*SECOND");
   }
 }

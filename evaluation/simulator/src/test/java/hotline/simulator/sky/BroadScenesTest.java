@@ -68,7 +68,7 @@ class BroadScenesTest extends OwnAircraftScenes {
     scene.north.amends(ours, SceneArea.circle(8.9).around(-9, 0).between(14_000, 16_000));
     scene.playUntil(160);
 
-    scene.mustHaveSounded(20, 160, "River");
+    scene.mustHaveSounded(20, 160, "PROXIMITY .*HAWK1.*River");
   }
 
   private long affectedFlightCount() {

@@ -181,7 +181,7 @@ class BroadSortieScenesTest extends OwnAircraftScenes {
     scene.north.launchesOnRoute(290, cruising("HAWK1", 0).at(20).vanishes());
     scene.playUntil(130);
 
-    scene.mustHaveSounded(20, 130, "HAWK1");
+    scene.mustHaveSounded(20, 130, "OWN_AIRCRAFT_LOST.*HAWK1");
     assertThat(scene.north.proposals()).containsExactly(NoticeStatus.CONTINGENT);
   }
 

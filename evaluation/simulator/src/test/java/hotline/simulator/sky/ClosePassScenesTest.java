@@ -199,7 +199,7 @@ class ClosePassScenesTest extends OwnAircraftScenes {
     ours(300, 8_000);
     scene.aircraft("OTHER", 0, 25).flies(180, 300, 8_000).at(15).sendsPosition(false);
     scene.playUntil(150);
-    scene.mustHaveSounded(1, 90, "OTHER");
+    scene.mustHaveSounded(1, 90, "CONTACT_LOST.*OTHER");
   }
 
   @Test

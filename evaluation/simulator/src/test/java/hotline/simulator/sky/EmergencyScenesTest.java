@@ -36,7 +36,7 @@ class EmergencyScenesTest extends OwnAircraftScenes {
   void emergencyEndsWithTheShutdownAfterLanding() {
     scene.north.launches(landing().at(3).squawks("7700").at(55).vanishes());
     scene.playUntil(140);
-    scene.assertSounds().singleElement().matches(each -> each.matches("EMERGENCY"));
+    scene.mustHaveSoundedOnly("EMERGENCY");
     scene.assertListed("EMERGENCY|LOST").isEmpty();
   }
 

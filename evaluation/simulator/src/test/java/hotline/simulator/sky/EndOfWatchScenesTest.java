@@ -50,7 +50,7 @@ class EndOfWatchScenesTest extends OwnAircraftScenes {
     scene.playUntil(180);
     scene.mustList("EXPECTED_LOSSES");
     scene.playUntil(275);
-    scene.assertSounds().singleElement().matches(each -> each.matches("OWN_AIRCRAFT_LOST"));
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST");
   }
 
   @Test
@@ -117,7 +117,7 @@ class EndOfWatchScenesTest extends OwnAircraftScenes {
     scene.north.ends(ours);
     scene.playUntil(45);
     scene.mustList("EMERGENCY");
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_EMERGENCY.*HAWK1");
   }
 
   @Test
@@ -137,7 +137,7 @@ class EndOfWatchScenesTest extends OwnAircraftScenes {
     scene.north.launches(ours);
     scene.playUntil(95);
     assertStates(NOT_SEEN);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK1");
   }
 
   @Test

@@ -70,8 +70,8 @@ class EvidenceScenesTest {
     scene.aircraft("SECOND", 0, -7.9).flies(0, 480, 3_000).vanishes().at(35).seenBy(ADSB);
     scene.north.closes(circle(2));
     scene.playUntil(170);
-    scene.mustHaveSounded(15, 34, "FIRST");
-    scene.mustHaveSounded(35, 74, "SECOND");
+    scene.mustHaveSounded(15, 34, "PROXIMITY .*FIRST");
+    scene.mustHaveSounded(35, 74, "PROXIMITY .*SECOND");
   }
 
   @Test
@@ -79,7 +79,7 @@ class EvidenceScenesTest {
     scene.aircraft("OTHER", -9, 0).flies(90, 144, 3_000);
     scene.north.closes(circle(5).from(120));
     scene.playUntil(200);
-    scene.mustHaveSounded(0, 200, "OTHER");
+    scene.mustHaveSounded(0, 200, "PROXIMITY .*OTHER");
   }
 
   @Test

@@ -212,6 +212,6 @@ class FlownFlightScenesTest extends LateRouteScenes {
     cruising("HAWK1", 0);
     activate(declare(-150, 100, false));
     scene.playUntil(300);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_OFF_PLAN.*HAWK1");
   }
 }

@@ -167,7 +167,7 @@ class FormationScenesTest extends TwoPartyScenes {
     scene.north.launches(
         meeting("HAWK1", 70, a -> a.flies(0, 300, 12_000)),
         meeting("HAWK2", 70, a -> a.flies(track, knots, 12_000)));
-    mustSound(1, 45, "HAWK1.*HAWK2|HAWK2.*HAWK1");
+    mustSound(1, 45, "(SEPARATION_LOSS|BACKSTOP) (HAWK1.*HAWK2|HAWK2.*HAWK1)");
   }
 
   /** Both descend as if to land, but far above the ground, and the second is 70 kt faster. */
@@ -176,7 +176,7 @@ class FormationScenesTest extends TwoPartyScenes {
     scene.north.launches(
         meeting("HAWK1", 70, a -> a.flies(0, 110, 5_000).heightTo(2_000, 700)),
         meeting("HAWK2", 70, a -> a.flies(0, 180, 5_000).heightTo(2_000, 700)));
-    mustSound(1, 45, "HAWK1.*HAWK2|HAWK2.*HAWK1");
+    mustSound(1, 45, "BACKSTOP (HAWK1.*HAWK2|HAWK2.*HAWK1)");
   }
 
   /** A stranger lands towards our parked aircraft, which would sound at any other landing site. */

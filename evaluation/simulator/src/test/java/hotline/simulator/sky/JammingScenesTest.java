@@ -30,7 +30,7 @@ class JammingScenesTest extends OwnAircraftScenes {
     scene.assertListed("UNRELIABLE").isEmpty();
     scene.playUntil(290);
     scene.mustList("UNRELIABLE.*HAWK1");
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("UNRELIABLE_TRAFFIC.*HAWK1");
   }
 
   @Test
@@ -39,7 +39,7 @@ class JammingScenesTest extends OwnAircraftScenes {
     scene.playUntil(450);
     scene.mustHaveSounded(290, 360, "OFF_PLAN");
     scene.mustHaveSounded(360, 370, "EMERGENCY");
-    scene.mustHaveSounded(380, 450, "HAWK1");
+    scene.mustHaveSounded(380, 450, "OWN_AIRCRAFT_EMERGENCY.*HAWK1");
     scene.mustList("OWN_AIRCRAFT_LOST");
   }
 
@@ -64,6 +64,6 @@ class JammingScenesTest extends OwnAircraftScenes {
     scene.playUntil(125);
     scene.mustList("OWN_AIRCRAFT_LOST");
     scene.playUntil(210);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK1");
   }
 }

@@ -91,7 +91,7 @@ class LateOfferScenesTest extends LateRouteScenes {
     activate(declare(-300, 40, false));
     southDeclares(AHEAD.around(2, 35));
     scene.playUntil(30);
-    scene.assertSounds().isNotEmpty();
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_OFF_PLAN.*HAWK1");
   }
 
   /** The aircraft is 20 NM past South's block, and is flying away from it. */
@@ -123,7 +123,7 @@ class LateOfferScenesTest extends LateRouteScenes {
     activate(declare(-300, 40, false));
     southDeclares(AHEAD.between(19_300, 20_700));
     scene.playUntil(45);
-    scene.assertSounds().isNotEmpty();
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_OFF_PLAN.*HAWK1");
   }
 
   /** The aircraft flies 3 NM beside its path, and the officer has not activated its flight. */

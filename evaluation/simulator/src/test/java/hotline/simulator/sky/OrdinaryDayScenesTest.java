@@ -59,7 +59,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     scene.north.launches(circle(5).around(-14, 0).between(0, 4_000), ours);
     scene.south.launches(circle(8).around(8, 0).between(0, 4_000), theirs);
     scene.playUntil(150);
-    scene.mustHaveSounded(1, 120, "(?i)PROXIMITY.*MEDEVAC1");
+    scene.mustHaveSounded(1, 120, "PROXIMITY.*MEDEVAC1");
   }
 
   /** South's officer ends the flight too early, 70 s before the collision at 200 s. */
@@ -71,7 +71,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     scene.south.launches(elsewhere(), theirs);
     scene.playUntil(130);
     scene.south.ends(theirs);
-    mustSound(131, 170, "");
+    mustSound(131, 170, "REPORTED_CONTACT_LOST.*HAWK1");
   }
 
   /** Hills hide our helicopter for 20 s of every minute. It meets South's at 210 s. */
@@ -246,7 +246,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     scene.south.launches(elsewhere(), theirs);
     scene.playUntil(90);
     scene.playWithout(SOUTH, 220);
-    scene.mustHaveSounded(90, 190, "");
+    scene.mustHaveSounded(90, 190, "REPORTED_CONTACT_LOST.*MEDEVAC1");
   }
 
   /** Our drone loses its link, and flies home through South's block from 200 s. */
@@ -257,8 +257,8 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     scene.north.launches(circle(5).around(-12, 0).between(17_000, 19_000), ours);
     scene.south.launches(circle(12).around(12, 0).between(16_000, 20_000), theirs);
     scene.playUntil(200);
-    scene.mustHaveSounded(40, 50, "(?i)EMERGENCY");
-    scene.mustHaveSounded(1, 170, "(?i)PROXIMITY.*REAPER1");
+    scene.mustHaveSounded(40, 50, "OWN_AIRCRAFT_EMERGENCY");
+    scene.mustHaveSounded(1, 170, "PROXIMITY.*REAPER1");
   }
 
   /** No sensor sees our small drone. South's helicopter enters its block at 150 s. */
@@ -268,7 +268,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     var theirs = scene.reaching("HIND1", 3, 0, 150, a -> a.flies(270, 130, 1_500).seenBy(SOUTH));
     scene.north.launches(circle(3).between(0, 2_500), ours);
     scene.south.launches(elsewhere(), theirs);
-    mustSound(60, 120, "");
+    mustSound(60, 120, "REPORTED_ALERT.*PUMA1");
   }
 
   /** No sensor sees our transport on its route. A radar shows a jet that meets it at 240 s. */
@@ -277,7 +277,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     var ours = scene.aircraft("HERC1", 0, 0).flies(0, 300, 15_000).vanishes();
     scene.reaching("BEAR1", 0, 20, 240, a -> a.flies(270, 420, 15_000).seenBy(RADAR));
     scene.north.launchesOnRoute(600, ours);
-    mustSound(100, 210, "");
+    mustSound(100, 210, "PROXIMITY .*HERC1");
   }
 
   /** A turn does not move a hovering helicopter out of a jet's way. */
@@ -298,7 +298,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
         meeting("HIND1", 240, a -> a.flies(180, 140, 1_500).seenBy(SOUTH).at(90).vanishes());
     scene.north.launches(circle(5).around(0, -3.5).between(0, 3_000), ours);
     scene.south.launches(circle(6).around(0, 13).between(0, 3_000), theirs);
-    mustSound(90, 210, "");
+    mustSound(90, 210, "REPORTED_CONTACT_LOST.*DUSTOFF1");
   }
 
   /** South's flight runs out at 80 s, and its late aircraft meets ours at 260 s. */
@@ -308,7 +308,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     var theirs = meeting("CANDID1", 260, a -> a.flies(180, 280, 9_000).seenBy(SOUTH));
     scene.north.launches(circle(9).around(0, -7).between(8_000, 10_000), ours);
     scene.south.launches(circle(8).around(0, 18).between(8_000, 10_000).until(80), theirs);
-    mustSound(80, 230, "");
+    mustSound(80, 230, "REPORTED_ALERT HAWK1");
   }
 
   /** South's jet loses its height at FL200, and then descends into ours at 220 s. */
@@ -328,7 +328,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
                     .at(80)
                     .heightTo(14_000));
     scene.south.launches(elsewhere(), theirs);
-    mustSound(60, 190, "");
+    mustSound(60, 190, "POSITIONS_MISSING.*HAWK1");
   }
 
   /** Nobody sees South's transport on its route. An unrelated flight of ours is declared. */
@@ -351,7 +351,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
     var second = scene.aircraft("CANDID2", 0, -8).flies(0, 300, 15_000).vanishes();
     scene.north.declares(elsewhere(), scene.aircraft("SPARE1", 90, 90).isParked().vanishes());
     scene.south.launchesOnRoute(600, lead, second);
-    mustSound(1, 306, "");
+    mustSound(1, 306, "PROXIMITY .*South.*HAWK1");
   }
 
   /** A jet turns and descends onto our transport from 150 s, and reaches it at 195 s. */
@@ -363,7 +363,7 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
         "BEAR1",
         195,
         a -> a.flies(0, 480, 11_000).seenBy(RADAR).at(150).turnsTo(270, -9).heightTo(8_000, 6_000));
-    mustSound(1, 175, "");
+    mustSound(1, 175, "SEPARATION_LOSS HERC1");
   }
 
   /** South's jet dives onto our hovering helicopter from 160 s, and reaches it at 200 s. */
@@ -377,6 +377,6 @@ class OrdinaryDayScenesTest extends TwoPartyScenes {
             200,
             a -> a.flies(90, 400, 5_000).seenBy(SOUTH).at(160).heightTo(1_200, 6_000));
     scene.south.launches(elsewhere(), theirs);
-    mustSound(1, 180, "");
+    mustSound(1, 180, "REPORTED_ALERT DUSTOFF1");
   }
 }

@@ -60,7 +60,7 @@ class OrdinarySensorScenesTest extends TwoPartyScenes {
             "BEAR1", 200, a -> a.flies(180, 380, 14_000).seenBy(SOUTH).at(100).hasIntegrity(false));
     scene.north.launches(circle(18).between(13_000, 15_000), ours);
     scene.south.launches(elsewhere(), theirs);
-    mustSound(100, 170, "");
+    mustSound(100, 170, "REPORTED_CONTACT_LOST.*HAWK1");
   }
 
   /** Both parties happen to use one code, and only a radar shows them. They meet at 180 s. */
@@ -85,7 +85,7 @@ class OrdinarySensorScenesTest extends TwoPartyScenes {
             "BEAR1", 240, a -> a.flies(150, 400, 9_000).seenBy(SOUTH).at(90).hasIntegrity(false));
     scene.north.declares(circle(14).between(8_000, 10_000).around(0, -6), ours);
     scene.south.launches(elsewhere(), theirs);
-    mustSound(90, 210, "");
+    mustSound(90, 210, "REPORTED_CONTACT_LOST.*HAWK1");
   }
 
   /** A slow radar misses every third scan of South's jet, which meets ours at 200 s. */

@@ -61,7 +61,7 @@ class OtherPartyScenesTest {
   void collisionCourseWithAReportedAircraftAlerts() {
     meetingAt(120);
     scene.playUntil(70);
-    scene.mustHaveSounded(0, 70, "too close");
+    scene.mustHaveSounded(0, 70, "REPORTED_ALERT HAWK1.*too close");
   }
 
   @Test
@@ -93,7 +93,7 @@ class OtherPartyScenesTest {
   void reportedAircraftThatNeverHadIntegritySounds() {
     meetingAt(220).hasIntegrity(false);
     scene.playUntil(100);
-    scene.mustHaveSounded(0, 100, "(?i)South.*incomplete");
+    scene.mustHaveSounded(0, 100, "POSITIONS_MISSING.*South.*HAWK1");
   }
 
   @ParameterizedTest

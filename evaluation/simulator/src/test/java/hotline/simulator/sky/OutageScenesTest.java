@@ -15,7 +15,7 @@ class OutageScenesTest extends OwnAircraftScenes {
     scene.north.launches(cruising("HAWK1", 0), cruising("HAWK2", 10).at(40).vanishes());
     scene.playUntil(15);
     scene.playWithout(ADSB, 100);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK2");
     scene.playUntil(180);
     scene
         .assertSounds(101, 180, "")

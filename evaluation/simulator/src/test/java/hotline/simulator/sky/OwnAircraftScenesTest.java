@@ -16,7 +16,8 @@ class OwnAircraftScenesTest {
   void vanishingInFlightSoundsOnce() {
     scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(40).vanishes());
     scene.playUntil(130);
-    scene.assertSounds(40, 130, "").hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK1");
+    scene.mustHaveSounded(40, 130, "OWN_AIRCRAFT_LOST.*HAWK1");
   }
 
   @Test
@@ -25,7 +26,7 @@ class OwnAircraftScenesTest {
         scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000),
         scene.aircraft("HAWK2", 0.5, 0).flies(0, 300, 15_000).at(30).vanishes());
     scene.playUntil(170);
-    scene.mustHaveSounded(30, 170, "");
+    scene.mustHaveSounded(30, 170, "OWN_AIRCRAFT_LOST.*HAWK2");
   }
 
   @Test
@@ -41,7 +42,7 @@ class OwnAircraftScenesTest {
             .vanishes());
     scene.playUntil(200);
     scene.mustHaveSounded(20, 40, "EMERGENCY");
-    scene.mustHaveSounded(60, 200, "");
+    scene.mustHaveSounded(60, 200, "OWN_AIRCRAFT_EMERGENCY.*HAWK1");
   }
 
   @Test
@@ -51,7 +52,7 @@ class OwnAircraftScenesTest {
     scene.north.launches(ours);
     scene.north.entersSquawk(ours);
     scene.playUntil(170);
-    scene.mustHaveSounded(50, 170, "");
+    scene.mustHaveSounded(50, 170, "UNRELIABLE_TRAFFIC.*radar/1");
   }
 
   @Test
@@ -71,7 +72,7 @@ class OwnAircraftScenesTest {
     ours.at(10).speedTo(300).at(40).onGround(false).heightTo(9_000);
     scene.north.launches(ours);
     scene.playUntil(170);
-    scene.mustHaveSounded(40, 170, "");
+    scene.mustHaveSounded(40, 170, "UNRELIABLE_TRAFFIC.*HAWK1");
   }
 
   @Test
@@ -80,6 +81,6 @@ class OwnAircraftScenesTest {
     scene.playUntil(300);
     scene.restartNorth();
     scene.playUntil(480);
-    scene.mustHaveSounded(300, 480, "HAWK1");
+    scene.mustHaveSounded(300, 480, "OWN_AIRCRAFT_LOST.*HAWK1");
   }
 }

@@ -22,7 +22,7 @@ class OwnTrackerScenesTest extends OwnAircraftScenes {
   void trackerThatFallsSilentSoundsOnce() {
     scene.north.launches(tracker(120, 0).at(130).vanishes());
     scene.playUntil(500);
-    scene.assertSounds().singleElement().matches(each -> each.matches("OWN_AIRCRAFT_LOST"));
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST");
   }
 
   @Test

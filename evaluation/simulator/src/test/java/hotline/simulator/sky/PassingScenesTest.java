@@ -158,7 +158,7 @@ class PassingScenesTest extends OwnAircraftScenes {
     var other = scene.aircraft("OTHER", 0, 25).flies(180, 300, 8_000);
     other.at(10).vanishes().driftsEast(72_000).at(11).driftsEast(0).seenBy(ADSB);
     scene.playUntil(95);
-    scene.mustHaveSounded(11, 95, "OTHER");
+    scene.mustHaveSounded(11, 95, "SEPARATION_LOSS HAWK1 and OTHER");
   }
 
   @Test
@@ -207,7 +207,7 @@ class PassingScenesTest extends OwnAircraftScenes {
     opposite(1.2, 8_000);
     scene.north.closes(circle(1).around(2, 2));
     scene.playUntil(100);
-    scene.mustHaveSounded(20, 100, "^(?!" + ALERT + ").*OTHER");
+    scene.mustHaveSounded(20, 100, "PROXIMITY .*keep-out.*OTHER");
   }
 
   @Test

@@ -63,6 +63,15 @@ final class Scene implements AutoCloseable {
       return Pattern.compile(pattern).matcher(kind + " " + text).find();
     }
 
+    /**
+     * Asserts that a pattern matches this item, and does so by its kind. A scene that accepted any
+     * kind could pass on a sound that has nothing to do with its subject.
+     */
+    private void mustBeNamedBy(String pattern) {
+      assertThat(kind + " " + text).containsPattern(pattern);
+      assertThat(text).as("the pattern must name a kind").doesNotContainPattern(pattern);
+    }
+
     @Override
     public String toString() {
       return "\n" + second + " s: " + kind + " " + text;
@@ -281,6 +290,15 @@ final class Scene implements AutoCloseable {
 
   void mustHaveSounded(int fromS, int toS, String pattern) {
     assertSounds(fromS, toS, pattern).isNotEmpty();
+    sounds(fromS, toS, pattern).forEach(each -> each.mustBeNamedBy(pattern));
+  }
+
+  /** Asserts that exactly one sound has come for each pattern, in this order, and no other. */
+  void mustHaveSoundedOnly(String... patterns) {
+    assertSounds().hasSameSizeAs(patterns);
+    for (int i = 0; i < patterns.length; i++) {
+      sounds.get(i).mustBeNamedBy(patterns[i]);
+    }
   }
 
   void mustNotHaveSounded(int fromS, int toS, String pattern) {

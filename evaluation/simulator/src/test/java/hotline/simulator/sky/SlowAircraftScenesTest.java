@@ -50,7 +50,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
             200,
             a -> a.flies(90, 400, 5_000).seenBy(SOUTH).at(160).heightTo(1_200, 6_000));
     scene.south.launches(elsewhere(), theirs);
-    mustSound(1, 180, "");
+    mustSound(1, 180, "BACKSTOP DUSTOFF1");
   }
 
   /**
@@ -63,7 +63,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     meeting("PUMA1", 300, a -> a.isParked().at(10).speedTo(40).heightTo(1_500, 600));
     var theirs = meeting("HIND1", 300, a -> a.flies(250, 130, 1_500).seenBy(SOUTH));
     scene.south.launches(elsewhere(), theirs);
-    mustSound(1, 270, "");
+    mustSound(1, 270, "BACKSTOP PUMA1");
   }
 
   /** Our helicopter slows to a winching hover, and its transponder switches to ground mode. */
@@ -81,7 +81,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
         .onGround(true);
     var theirs = meeting("FROG1", 260, a -> a.flies(90, 400, 700).seenBy(SOUTH));
     scene.south.launches(elsewhere(), theirs);
-    mustSound(1, 230, "");
+    mustSound(1, 230, "BACKSTOP RESCUE1");
   }
 
   /** Our radar cannot see our small drone. It picks up a jet 0.5 NM behind, closing at 25 kt. */
@@ -100,7 +100,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
                 .vanishes()
                 .at(100)
                 .seenBy(RADAR));
-    mustSound(100, 145, "");
+    mustSound(100, 145, "BACKSTOP REAPER1");
   }
 
   /** A helicopter that only ADS-B shows hovers without a height. */
@@ -120,7 +120,8 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     meeting("HELI1", 70, a -> a.flies(0, 25, 900).onGround(true));
     meeting("HELI2", 70, a -> a.flies(100, 20, 900).onGround(true));
     scene.playUntil(90);
-    scene.assertSounds().singleElement().matches(each -> each.second() <= 45);
+    scene.mustHaveSoundedOnly("BACKSTOP HELI1.*HELI2");
+    scene.mustHaveSounded(0, 45, "BACKSTOP");
   }
 
   /** Two sources show our jet, whose alert has sounded as a threat. */
@@ -160,7 +161,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
         .extracting(each -> each.phrase().toString().replaceAll("\\p{Cf}", ""))
         .containsExactly("HAWK1, traffic at 12 o'clock, 2 miles, level unknown");
     scene.playUntil(80);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("BACKSTOP HAWK1.*HIP1");
     scene.assertListed("BACKSTOP").isEmpty();
     assertThat(scene.north.api().messages().openItems().messages()).isEmpty();
     assertThat(scene.log(EncounterKind.BACKSTOP))
@@ -236,6 +237,6 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
     var one = scene.aircraft("HELI1", 0, 0).flies(0, 0, 900);
     var two = meeting("HELI2", 150, a -> a.flies(90, 45, 900));
     scene.north.launches(SceneArea.circle(5).between(0, 3_000), one, two);
-    mustSound(1, 135, "HELI1.*HELI2|HELI2.*HELI1");
+    mustSound(1, 135, "BACKSTOP (HELI1.*HELI2|HELI2.*HELI1)");
   }
 }

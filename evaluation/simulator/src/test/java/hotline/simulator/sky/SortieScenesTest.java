@@ -108,8 +108,9 @@ class SortieScenesTest {
     scene.north.launches(circle(1.8).around(-2, 0), drone);
     scene.playUntil(450);
     scene.assertSounds(0, 390, "").hasSize(1);
-    scene.assertSounds(391, 412, "River").hasSize(1);
-    scene.assertSounds(425, 450, "has crossed River").hasSize(1);
+    scene.mustHaveSounded(0, 390, "PROXIMITY .*HAWK1.*River");
+    scene.assertSounds(391, 412, "PROXIMITY .*HAWK1.*River").hasSize(1);
+    scene.assertSounds(425, 450, "PROXIMITY .*HAWK1 has crossed River").hasSize(1);
   }
 
   @Test

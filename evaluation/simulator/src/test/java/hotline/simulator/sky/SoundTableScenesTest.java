@@ -49,7 +49,8 @@ class SoundTableScenesTest {
     opposite(2.5, 19_300);
     scene.playUntil(130);
     scene.mustHaveSounded(1, 34, ALERT);
-    scene.assertSounds().hasSize(2);
+    scene.mustHaveSoundedOnly(
+        "PREDICTED_SEPARATION_LOSS HAWK1 and OTHER", "^SEPARATION_LOSS HAWK1 and OTHER");
   }
 
   @ParameterizedTest
@@ -59,7 +60,8 @@ class SoundTableScenesTest {
     opposite(1.25, feet);
     scene.playUntil(130);
     scene.mustHaveSounded(1, 46, ALERT);
-    scene.assertSounds().hasSize(2);
+    scene.mustHaveSoundedOnly(
+        "PREDICTED_SEPARATION_LOSS HAWK1 and OTHER", "^SEPARATION_LOSS HAWK1 and OTHER");
   }
 
   @Test
@@ -122,7 +124,7 @@ class SoundTableScenesTest {
         scene.aircraft("HAWK2", 0, -2).flies(0, 400, 20_000));
     scene.playUntil(70);
     scene.mustHaveSounded(36, 42, ALERT);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("SEPARATION_LOSS HAWK1 and HAWK2");
   }
 
   @Test
@@ -154,7 +156,7 @@ class SoundTableScenesTest {
     opposite(2.5, 10_000).at(lostS).vanishes();
     scene.playUntil(lostS + 70);
     scene.assertListed("^CONTACT_LOST").hasSize(1 - sounds);
-    scene.assertSounds().hasSize(sounds);
+    scene.assertSounds().hasSize(sounds).allMatch(each -> each.matches("CONTACT_LOST.*OTHER"));
   }
 
   @ParameterizedTest

@@ -23,7 +23,7 @@ class SparseReportScenesTest extends OwnAircraftScenes {
     scene.playUntil(400);
     scene.mustHaveSounded(140, 160, "EMERGENCY");
     scene.mustList("EMERGENCY");
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_EMERGENCY.*HAWK1");
   }
 
   @Test

@@ -97,7 +97,7 @@ class StripLifeScenesTest extends OwnAircraftScenes {
     scene.playUntil(20);
     scene.north.ends(ours);
     scene.playUntil(120);
-    scene.assertSounds().singleElement().matches(each -> each.matches("OWN_AIRCRAFT_LOST.*HAWK1"));
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK1");
     scene.restartNorth();
     scene.playUntil(140);
     scene.assertSounds(121, 140, "").hasSizeLessThan(2);
@@ -133,7 +133,7 @@ class StripLifeScenesTest extends OwnAircraftScenes {
     scene.north.submits(new StripRequest.EndAndRelease(flight, 1, named, "duty", "Ann"));
     scene.playUntil(130);
     assertThat(scene.north.api().ownAircraft().conformance()).isEmpty();
-    scene.assertSounds().singleElement().matches(each -> each.matches("OWN_AIRCRAFT_LOST.*HAWK2"));
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_LOST.*HAWK2");
   }
 
   @Test
@@ -150,7 +150,7 @@ class StripLifeScenesTest extends OwnAircraftScenes {
   void formationThatLeavesItsBlockSoundsOnceButListsEachAircraft() {
     scene.north.launches(circle(3), cruising("HAWK1", 0), cruising("HAWK2", 0.5));
     scene.playUntil(70);
-    scene.assertSounds().hasSize(1);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_OFF_PLAN.*HAWK[12]");
     scene.assertListed("OWN_AIRCRAFT_OFF_PLAN").hasSize(2);
   }
 
@@ -166,7 +166,7 @@ class StripLifeScenesTest extends OwnAircraftScenes {
   void lossDuringAnEmergencySoundsOnceMoreAndKeepsTheEmergencyListed() {
     scene.north.launches(approachBelowCoverage("HAWK1", 0).at(100).squawks("7700"));
     scene.playUntil(600);
-    scene.assertSounds().hasSize(2);
+    scene.mustHaveSoundedOnly("OWN_AIRCRAFT_EMERGENCY.*HAWK1", "OWN_AIRCRAFT_EMERGENCY.*HAWK1");
     scene.mustList("OWN_AIRCRAFT_EMERGENCY");
     scene.mustList("OWN_AIRCRAFT_LOST");
   }
@@ -217,7 +217,7 @@ class StripLifeScenesTest extends OwnAircraftScenes {
     scene.playUntil(40);
     scene.restartNorth();
     scene.playUntil(140);
-    scene.assertSounds().singleElement().matches(each -> each.matches("EMERGENCY"));
+    scene.mustHaveSoundedOnly("EMERGENCY");
   }
 
   @Test

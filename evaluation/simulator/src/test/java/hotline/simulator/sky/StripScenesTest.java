@@ -216,7 +216,7 @@ class StripScenesTest {
     scene.north.launches(circle(19.5).around(-20, 0), ours);
     scene.north.entersSquawk(ours);
     scene.playUntil(190);
-    scene.mustHaveSounded(85, 190, "River");
+    scene.mustHaveSounded(85, 190, "PROXIMITY .*radar/3004 has crossed River");
     assertThat(scene.log(EncounterKind.CROSSING)).isNotEmpty();
   }
 

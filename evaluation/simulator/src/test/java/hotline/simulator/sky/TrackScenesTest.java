@@ -116,7 +116,7 @@ class TrackScenesTest {
     var escort = scene.aircraft("OTHER", 0.4, 0).flies(0, 200, 20_000).squawks("").vanishes();
     escort.at(70).seenBy(RADAR).at(130).driftsEast(-60).at(154).driftsEast(0);
     scene.playUntil(150);
-    scene.mustHaveSounded(70, 150, "");
+    scene.mustHaveSounded(70, 150, "SEPARATION_LOSS HAWK1 and radar/2");
   }
 
   @Test

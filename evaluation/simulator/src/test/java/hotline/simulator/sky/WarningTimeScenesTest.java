@@ -159,7 +159,7 @@ class WarningTimeScenesTest {
     scene.aircraft("OTHER", 2.5, 20).flies(180, 300, 8_000);
     ours.at(60).vanishes();
     scene.playUntil(140);
-    scene.mustHaveSounded(61, 130, "");
+    scene.mustHaveSounded(61, 130, "OWN_AIRCRAFT_LOST.*HAWK1");
   }
 
   @Test
@@ -168,7 +168,7 @@ class WarningTimeScenesTest {
     var other = scene.aircraft("OTHER", 2, 0).flies(0, 300, 8_000);
     other.at(30).vanishes();
     scene.playUntil(100);
-    scene.mustHaveSounded(31, 100, "");
+    scene.mustHaveSounded(31, 100, "CONTACT_LOST.*OTHER");
   }
 
   @Test
@@ -177,7 +177,8 @@ class WarningTimeScenesTest {
     var other = scene.aircraft("OTHER", 1.7, 0).flies(60, 180, 3_000);
     other.at(10).turnsTo(300, -3).at(25).vanishes();
     playUntilWithin(ours, other, 1.0, 110);
-    scene.mustHaveSounded(1, 80, "");
+    scene.mustHaveSounded(1, 25, ALERT + " HAWK1 and OTHER");
+    scene.mustHaveSounded(26, 85, "CONTACT_LOST.*OTHER");
   }
 
   @Test
@@ -186,7 +187,7 @@ class WarningTimeScenesTest {
     var other = scene.aircraft("OTHER", 2, 20).flies(180, 300, 8_000);
     other.at(102).vanishes();
     scene.playUntil(180);
-    scene.mustHaveSounded(103, 180, "");
+    scene.mustHaveSounded(103, 180, "CONTACT_LOST.*OTHER");
   }
 
   @Test
@@ -311,8 +312,8 @@ class WarningTimeScenesTest {
     ours.at(60).turnsTo(270, 3).at(220).turnsTo(90, 3);
     scene.north.launches(circle(30).around(-30.05, -2), ours);
     scene.playUntil(410);
-    scene.mustHaveSounded(395, 410, "has crossed");
-    scene.mustHaveSounded(270, 372, "River");
+    scene.mustHaveSounded(395, 410, "PROXIMITY .*HAWK1 has crossed");
+    scene.mustHaveSounded(270, 372, "PROXIMITY .*HAWK1.*River");
   }
 
   @Test
@@ -323,7 +324,7 @@ class WarningTimeScenesTest {
     scene.north.launches(circle(4), ours);
     scene.playUntil(240);
     scene.mustList("^PROXIMITY");
-    scene.mustHaveSounded(121, 240, "");
+    scene.mustHaveSounded(121, 240, "PROXIMITY .*HAWK1.*radar/2");
   }
 
   @Test

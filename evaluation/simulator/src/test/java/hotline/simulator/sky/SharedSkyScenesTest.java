@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenes of both parties: dangers that must sound, flights that must be quiet, and advice. */
 @GateTest
-class GivenTwoPartyScenesTest extends TwoPartyScenes {
+class SharedSkyScenesTest extends TwoPartyScenes {
   /** Nobody sees South's transport, which flies its declared route. Ours meets it at 240 s. */
   @Test
   void ourStandingAircraftMeetsAnUnseenTransportOnItsRoute() {
@@ -22,7 +22,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     scene.reaching("HAWK1", 0, 20, 240, a -> a.flies(90, 300, 15_000));
     var theirs = scene.aircraft("CANDID1", 0, 0).flies(0, 300, 15_000).vanishes();
     scene.south.launchesOnRoute(600, theirs);
-    mustSound(1, 210, "");
+    mustSound(1, 210, "PROXIMITY .*South.*HAWK1");
   }
 
   /** Our flight was ended early, but its aircraft still flies. South's reports stop at 90 s. */
@@ -36,7 +36,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     scene.north.ends(ours);
     scene.playUntil(90);
     scene.playWithout(SOUTH, 260);
-    scene.mustHaveSounded(90, 230, "");
+    scene.mustHaveSounded(90, 230, "POSITIONS_MISSING.*No longer reported");
   }
 
   /** We have closed an area for firing. South's jet, which only South reports, enters at 150 s. */
@@ -45,7 +45,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     var theirs = scene.reaching("BEAR1", 5, 0, 150, a -> a.flies(270, 360, 8_000).seenBy(SOUTH));
     scene.south.launches(elsewhere(), theirs);
     scene.north.closes(circle(5).between(0, 20_000));
-    mustSound(60, 160, "");
+    mustSound(60, 160, "REPORTED_ALERT.*our keep-out.*South");
   }
 
   /** South's three fly stepped down by 450 ft. The leader clears ours, and the third does not. */
@@ -57,7 +57,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     var three = meeting("BEAR3", 180, a -> a.flies(180, 350, 12_050).seenBy(SOUTH));
     scene.north.launches(circle(15).between(11_800, 12_200), ours);
     scene.south.launches(elsewhere(), lead, two, three);
-    mustSound(1, 150, "");
+    mustSound(1, 150, "POSITIONS_MISSING.*HAWK1");
   }
 
   /**
@@ -78,7 +78,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     scene.north.launches(circle(15).between(8_000, 10_000), ours);
     scene.south.launches(elsewhere(), farLead, farWing);
     scene.south.launches(elsewhere().around(-90, 90), lead, wing);
-    mustSound(200, 290, "");
+    mustSound(200, 290, "POSITIONS_MISSING.*HAWK1");
   }
 
   /** No sensor sees our drone. A jet without a transponder enters its block at 150 s. */
@@ -92,7 +92,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
         150,
         a -> a.flies(270, 400, 6_000).seenBy(RADAR).squawks("").sendsHeight(false));
     scene.north.launches(circle(3).between(0, 8_000), ours);
-    mustSound(1, 150, "");
+    mustSound(1, 150, "PROXIMITY .*SCAN1");
   }
 
   /** Each orbits at FL200 in its own block. The blocks are 6 NM apart, so nothing conflicts. */
@@ -190,8 +190,8 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
     scene.north.launches(circle(3).between(0, 8_000), ours);
     scene.south.launches(elsewhere(), lead, wing);
     scene.playUntil(150);
-    scene.assertSounds(90, 150, "incomplete.*SCAN1").hasSize(1);
-    scene.assertSounds().hasSize(1);
+    scene.assertSounds(90, 150, "POSITIONS_MISSING.*incomplete.*SCAN1").hasSize(1);
+    scene.mustHaveSoundedOnly("POSITIONS_MISSING.*SCAN1");
   }
 
   @Test
@@ -216,7 +216,7 @@ class GivenTwoPartyScenesTest extends TwoPartyScenes {
         elsewhere(), scene.aircraft("HIP1", 0, 0).flies(0, 60, 2_000).seenBy(SOUTH));
     scene.playUntil(15);
     scene.north.closes(circle(5));
-    mustSound(15, 25, "inside our keep-out.*South");
+    mustSound(15, 25, "REPORTED_ALERT.*inside our keep-out.*South");
     assertThat(scene.log(EncounterKind.REPORTED_AREA).getFirst().area())
         .isEqualTo("north KEEP OUT");
   }
