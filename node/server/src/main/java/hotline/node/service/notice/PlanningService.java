@@ -43,11 +43,15 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +59,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Previews, declares and amends this party's notices. */
 public final class PlanningService {
+  /**
+   * The maximum number of times that a move is submitted if it is refused as stale, that is, as
+   * based on an outdated copy of the record. Since version 2 of the rules, two attempts are always
+   * enough.
+   */
+  public static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
+
+  /** How long a move waits for the moves of other flights to be checked and recorded. */
+  private static final Duration MOVE_WAIT_MAX = Duration.ofSeconds(30);
+
   private static final JsonMapper JSON_MAPPER = JsonMapper.shared();
 
   private final ServiceContext context;
@@ -71,6 +85,8 @@ public final class PlanningService {
 
   /** The notices for which an amendment is in progress. */
   private final Set<EntityId> noticesBeingAmended = ConcurrentHashMap.newKeySet();
+
+  private final Lock moveLock = new ReentrantLock(true);
 
   public PlanningService(
       ServiceContext context,
@@ -197,6 +213,43 @@ public final class PlanningService {
     } finally {
       noticesBeingAmended.remove(found.get());
     }
+  }
+
+  /**
+   * Amends a notice with a function that first checks the move, and calls it again if the amendment
+   * is refused as stale. Such moves take turns, because two that were checked at the same time
+   * could both take the same free airspace.
+   */
+  public Reply moveNotice(
+      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> move) {
+    if (!awaitTurnToMove()) {
+      return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.move-waits"));
+    }
+    try {
+      for (int attempt = 1; ; attempt++) {
+        Reply reply = amendNotice(idOrReference, expectedVersion, move);
+        if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
+          return reply;
+        }
+      }
+    } finally {
+      moveLock.unlock();
+    }
+  }
+
+  private boolean awaitTurnToMove() {
+    try {
+      Duration wait = context.threads().allowedBlockingTime(MOVE_WAIT_MAX);
+      return moveLock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Returns whether a statement was refused as based on an outdated copy of the record. */
+  public static boolean isRefusedAsStale(Reply reply) {
+    return reply.code().equals(Refusals.STALE.code());
   }
 
   private static Reply amendmentPendingRefusal() {

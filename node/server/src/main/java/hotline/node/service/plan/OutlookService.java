@@ -172,14 +172,7 @@ public final class OutlookService implements OutlookApi {
             request.version(),
             true);
     try {
-      for (int attempt = 1; ; attempt++) {
-        Reply reply =
-            planning.amendNotice(shift.entity(), shift.version(), each -> amend(each, shift));
-        if (!ShiftService.isRefusedAsStale(reply)
-            || attempt == ShiftService.STALE_SUBMIT_ATTEMPTS_MAX) {
-          return reply;
-        }
-      }
+      return planning.moveNotice(shift.entity(), shift.version(), each -> amend(each, shift));
     } catch (RefusedException refused) {
       return refused.reply();
     }

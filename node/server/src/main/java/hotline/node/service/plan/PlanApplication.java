@@ -12,6 +12,7 @@ import hotline.node.details.RateLimitedException;
 import hotline.node.message.StatementText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.LinkedFlights;
+import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
@@ -316,9 +317,9 @@ final class PlanApplication implements PlanTask {
     moves.onRefused(move);
     ownNoticesAtLastMoveCheck = null;
     boolean mayRetry =
-        ShiftService.isRefusedAsStale(refusal)
+        PlanningService.isRefusedAsStale(refusal)
             && attemptsByFlight.getOrDefault(move.flight(), 0)
-                < ShiftService.STALE_SUBMIT_ATTEMPTS_MAX;
+                < PlanningService.STALE_SUBMIT_ATTEMPTS_MAX;
     if (!mayRetry && failure == null) {
       failure = refusal;
     }

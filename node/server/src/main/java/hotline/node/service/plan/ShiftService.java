@@ -32,13 +32,6 @@ import java.util.concurrent.TimeUnit;
  * officer's locks on that flight. This class is thread-safe.
  */
 final class ShiftService {
-  /**
-   * The maximum number of times that a move is submitted if it is refused as stale, that is, as
-   * based on an outdated copy of the record. Since version 2 of the rules, two attempts are always
-   * enough.
-   */
-  static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
-
   private final TrafficSurvey.Factory surveyFactory;
   private final PlanningService planningService;
   private final StatementService statements;
@@ -69,23 +62,17 @@ final class ShiftService {
         || displacement.us() % limits.timeStepUs() != 0) {
       return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, describeShiftLimits(limits));
     }
-    for (int attempt = 1; ; attempt++) {
-      Reply reply =
-          planningService.amendNotice(
-              request.entity(),
-              request.version(),
-              notice -> {
-                MovableFlight flight = MovableFlight.load(notice, surveyFactory);
-                requireMoveAllowed(flight, displacement, limits);
-                if (Boolean.TRUE.equals(request.onlyIfClear())) {
-                  requireFreeOfConflicts(flight, displacement);
-                }
-                return submitMove(notice, flight, displacement, request, terms, false);
-              });
-      if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
-        return reply;
-      }
-    }
+    return planningService.moveNotice(
+        request.entity(),
+        request.version(),
+        notice -> {
+          MovableFlight flight = MovableFlight.load(notice, surveyFactory);
+          requireMoveAllowed(flight, displacement, limits);
+          if (Boolean.TRUE.equals(request.onlyIfClear())) {
+            requireFreeOfConflicts(flight, displacement);
+          }
+          return submitMove(notice, flight, displacement, request, terms, false);
+        });
   }
 
   /**
@@ -118,10 +105,6 @@ final class ShiftService {
                     RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
     return planningService.declareMovedNotice(
         notice, request, moved, terms, planned, planned ? statements::enqueue : statements::submit);
-  }
-
-  static boolean isRefusedAsStale(Reply reply) {
-    return reply.code().equals(Refusals.STALE.code());
   }
 
   private static void requireMoveAllowed(

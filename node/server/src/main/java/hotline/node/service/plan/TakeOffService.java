@@ -151,13 +151,7 @@ public final class TakeOffService {
   /** Applies an option, and checks it again if its amendment is refused as stale. */
   public Reply accept(NoticeRequest.AcceptTakeOff request) {
     try {
-      for (int attempt = 1; ; attempt++) {
-        Reply reply = planning.amendNotice(request.entity(), null, each -> accept(each, request));
-        if (!ShiftService.isRefusedAsStale(reply)
-            || attempt == ShiftService.STALE_SUBMIT_ATTEMPTS_MAX) {
-          return reply;
-        }
-      }
+      return planning.moveNotice(request.entity(), null, each -> accept(each, request));
     } catch (RefusedException refused) {
       return refused.reply();
     }
@@ -183,7 +177,7 @@ public final class TakeOffService {
     }
     long waitUs = option.takeOffUs() - survey.now.takeOffUs();
     Reply reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
-    if (!ShiftService.isRefusedAsStale(reply)) {
+    if (!PlanningService.isRefusedAsStale(reply)) {
       list.removeAnswer(flight.versionRef());
     }
     return reply;
