@@ -34,6 +34,7 @@ class RequestBooleansTest {
               "on",
               Map.of("watch", "CROSSING_SOUND", "subject", "river", "post", "a", "officer", "b")),
           new Required("keep-outs/{id}/checking", "checked", Map.of("officer", "b")),
+          new Required("notices/{id}/meeting", "intended", Map.of("other", "a")),
           new Required("positions/sending", "on", Map.of("party", "south")),
           new Required("positions/receiving", "on", Map.of("party", "south")),
           new Required("reviews", "stands", Map.of("wordings", List.of(), "officer", "b")),
@@ -55,6 +56,7 @@ class RequestBooleansTest {
           "notices/draft enteredLater",
           "notices/{id}/lock level",
           "notices/{id}/lock time",
+          "notices/{id}/retime followers",
           "notices/{id}/shift onlyIfClear",
           "plan twiceAsFar",
           "watch/{post}/take read");

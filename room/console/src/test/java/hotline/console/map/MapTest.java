@@ -53,7 +53,7 @@ class MapTest {
     assertThat(namesIn(mapData.get("notices"))).hasSize(line.notices.size());
     assertThat(namesIn(mapData.at("/terms/lines"))).containsExactly("rhine");
     for (JsonNode flight : mapData.get("notices")) {
-      assertThat(page).contains("<bdi dir=\"ltr\">" + flight.get("name").asString());
+      assertThat(page).contains(">" + flight.get("name").asString() + "</bdi>");
     }
     for (String list : List.of("conflicts", "terms/zones", "terms/lines", "terms/points")) {
       assertThat(namesIn(mapData.at("/" + list))).as(list).isNotEmpty();
