@@ -104,6 +104,7 @@ class DayBoardBrowserTest {
         for (int i = 0; i < SORTIES; i++) {
           PlaywrightAssertions.assertThat(row(desk, i)).isInViewport();
         }
+        checkTheLateSortieAmongConflicts(desk, language);
         resolveByTimeLevelAndProposal(desk, language);
         TwoPartyLine.awaitJson(line.northData, "conflict list", all -> all.isEmpty());
 
@@ -117,6 +118,15 @@ class DayBoardBrowserTest {
       }
       chooseOnAPhoneWithoutScripts(browser, line, code);
     }
+  }
+
+  /** The late sortie cannot fly as declared, so the board must give no finding about that. */
+  private static void checkTheLateSortieAmongConflicts(OfficerBrowser desk, Language language) {
+    desk.click(row(desk, 0).locator("th a")).awaitText("#finding", language.text("board.overdue"));
+    desk.click(row(desk, 0).locator("[data-key=ready]"));
+    desk.awaitText("#finding", language.text("board.take-off-now"));
+    PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer")).isInViewport();
+    desk.screenshot("board-late-" + language.code());
   }
 
   private static void resolveByTimeLevelAndProposal(OfficerBrowser desk, Language language) {
@@ -142,9 +152,14 @@ class DayBoardBrowserTest {
       phone.page().setViewportSize(390, 800);
       phone.navigateTo("/flights").screenshot("board-phone-" + code);
       phone.click(row(phone, 11).locator("th a"));
-      phone.locateAll("#selected select[name=seconds]").selectOption("600");
-      phone.click(phone.locateAll("#selected form[method=get] button"));
-      phone.locateAll("#apply").waitFor();
+      for (String seconds : List.of("600", "-600")) {
+        phone.locateAll("#selected select[name=seconds]").selectOption(seconds);
+        assertThat(phone.locateAll("#apply").isVisible())
+            .as("before the choice is shown")
+            .isFalse();
+        phone.click(phone.locateAll("#selected form[method=get] button"));
+        phone.locateAll("#apply").waitFor();
+      }
       phone.screenshot("board-phone-chosen-" + code);
       phone.click(phone.locateAll("#apply button")).awaitText("#told:not(.p2)", "HAWK11");
     }

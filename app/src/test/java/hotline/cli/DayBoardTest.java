@@ -4,19 +4,27 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.RefusalCodes;
+import hotline.api.Reply;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.console.Console;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -78,6 +86,10 @@ class DayBoardTest {
             "version", List.of("1"),
             "feet", List.of("" + feet),
             "seconds", List.of("" + seconds));
+    return board(query);
+  }
+
+  private static String board(Map<String, List<String>> query) {
     var request = new Pages.Request("GET", "/flights", query, Map.of(), "t", Map.of());
     return new String(new Console(north).renderPage(request).body(), UTF_8);
   }
@@ -136,5 +148,41 @@ class DayBoardTest {
 
     assertThat(reply.code()).isEqualTo(RefusalCodes.MOVE_CONFLICTS);
     assertThat(reply.sentence().toString()).contains("SECOND");
+  }
+
+  @Test
+  void twoMovesAtOnceDoNotTakeTheSameAirspace() throws Exception {
+    var first = declare(north, "EARLY", "15N 10E", "10:00", false);
+    var second = declare(north, "LATE", "15N 10E", "11:00", false);
+    List<Callable<Reply>> moves =
+        List.of(
+            () -> north.submit(new NoticeRequest.Reschedule(first.entity(), null, 1_800L, null, 1)),
+            () ->
+                north.submit(
+                    new NoticeRequest.Reschedule(second.entity(), null, -1_800L, null, 1)));
+
+    try (ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {
+      assertThat(officers.invokeAll(moves))
+          .extracting(Future::resultNow)
+          .filteredOn(reply -> !reply.done())
+          .extracting(Reply::code)
+          .containsExactly(RefusalCodes.MOVE_CONFLICTS);
+    }
+  }
+
+  @Test
+  void flightThatEntersAKeepOutIsMarkedAndCountsAsAConflict() {
+    var flight = declare(north, "CLOSED", "5N 10E", "10:00", false);
+    String row = "id=\"flight-" + flight.entity();
+    var onlyConflicts = Map.of("show", List.of("conflicts"));
+    assertThat(board(onlyConflicts)).doesNotContain(row, "mark keep-out");
+
+    var area =
+        new KeepOutRequest.KeepOutVolume(List.of("5N 10E"), "9 NM", null, null, null, null, null);
+    var sent = north.submit(new KeepOutRequest.SendKeepOut(area, null));
+
+    assertThat(sent.done()).as(sent.toString()).isTrue();
+    Await.atMost(Duration.ofMinutes(1)).until(() -> board(onlyConflicts).contains(row), "the row");
+    assertThat(board(onlyConflicts)).contains("mark keep-out");
   }
 }

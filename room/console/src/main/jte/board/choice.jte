@@ -59,7 +59,11 @@
     @for(var reason : outlook.reasons()) ${page.localise(reason)}@endfor
     @for(var caution : outlook.cautions()) <b>${page.localise(caution)}</b>@endfor
     @if(outlook.refusal() != null) <b>${page.localise(outlook.refusal())}</b>@endif
-    @if(selected.canBeApplied()) <span class="soft">${page.text("board.not-yet")}</span>@endif
+    @if(selected.canBeApplied())
+      <span class="soft">${page.text("board.not-yet")}</span>
+    @elseif(selected.cannotDescend())
+      <span class="soft">${page.text("board.no-descent")}</span>
+    @endif
   </p>
   @if(selected.canBeApplied() && movable)
     <%-- The planner also checks an airborne flight's way to its new level. --%>

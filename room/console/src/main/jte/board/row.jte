@@ -13,7 +13,7 @@
 !{var flight = row.flight();}
 !{var notice = row.notice();}
 !{boolean over = NoticePage.isOver(page, notice);}
-!{boolean alarming = !row.conflicts().isEmpty() || NoticePage.isOffPlan(notice);}
+!{boolean alarming = !row.conflicts().isEmpty() || !row.keepOutEntries().isEmpty() || NoticePage.isOffPlan(notice);}
 !{String remark = over ? null : NoticePage.remarkKey(page, notice);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : alarming ? "p2" : null}" aria-current="${row.isSelected() ? "true" : null}">
   <th scope="row">
@@ -23,6 +23,7 @@
   <td class="where">
     <p>@if(notice.broad() != null)<b>${page.word("broad.choice", "broad")}</b> · @endif${flight.levels()} · ${flight.where()} · ${notice.category()}</p>
     @for(var disclosed : flight.disclosedPart().stream().toList())<p>${disclosed}</p>@endfor
+    @if(!row.keepOutEntries().isEmpty())<p class="remark">${page.text("keep-out.name")}</p>@endif
     @if(remark != null)<p class="remark">${page.text(remark)}</p>@endif
     @if(row.isSelected() && page.result() != null && page.result().isQueued())
       <p class="remark">${AlarmShapes.renderLabelledShape("p3", page.localise(page.result().heading()))}</p>
@@ -38,8 +39,8 @@
     !{var bar = axis.barOf(row);}
     !{var caption = axis.captionOf(row);}
     @template.board.lane(axis, page.partyStyleCode(notice.party()), java.util.List.of(row), bars = @`
-      <rect x="${bar.x()}" width="${bar.width()}" y="43%" height="14%" rx="2"/>
-      @for(var stay : axis.staysOf(row))<rect x="${stay.x()}" width="${stay.width()}" y="30%" height="40%" rx="2"/>@endfor
+      <rect x="${bar.x()}" width="${bar.width()}" y="50%" height="16%" rx="2"/>
+      @for(var stay : axis.staysOf(row))<rect x="${stay.x()}" width="${stay.width()}" y="38%" height="40%" rx="2"/>@endfor
       <text x="${caption.x()}" dx="${caption.dx()}" y="50%" dy="4" text-anchor="${caption.anchor()}">${Format.periodText(row.start(), flight.end(), page.now())}</text>
     `)
   </td>

@@ -1,4 +1,5 @@
 <%-- The panel of the selected flight. --%>
+@import hotline.api.query.TakeOffApi.TakeOffStage
 @import hotline.api.request.Right
 @import hotline.api.view.NoticeStatus
 @import hotline.console.board.SelectedFlight
@@ -30,7 +31,18 @@
     <a class="btn quiet" href="${board.urlFrom(board.own(), board.own().first())}">${page.text("board.close")}</a>
   </header>
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
-    @template.board.outlook(page, selected)
-    @template.board.choice(page, selected)
+    !{var overdue = selected.overdue().orElse(null);}
+    @if(overdue == null)
+      @template.board.outlook(page, selected)
+      @template.board.choice(page, selected)
+    @else
+      <p class="chosen-move" id="finding">
+        @if(overdue.answer() == null)
+          ${overdue.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", overdue.planned()) : page.text("board.overdue")}
+        @else
+          <span>${page.text("board.take-off-now")} <b>${page.localise(overdue.answer().headline())}</b></span>
+        @endif
+      </p>
+    @endif
   @endfor
 </section>

@@ -20,7 +20,7 @@
       </label>
       <label class="stack tight">
         <span class="soft xs">${page.text("levels.pattern.range")}</span>
-        <input name="${LevelPatternFields.RANGE}" value="${request.formField(LevelPatternFields.RANGE)}" placeholder="FL200-410" dir="ltr" maxlength="200">
+        <input name="${LevelPatternFields.RANGE}" value="${request.formField(LevelPatternFields.RANGE)}" placeholder="${page.text("levels.pattern.example")}" dir="ltr" maxlength="200">
       </label>
       <label class="stack tight">
         <span class="soft xs">${page.text("terms.column.region")}</span>

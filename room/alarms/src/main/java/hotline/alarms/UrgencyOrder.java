@@ -39,6 +39,8 @@ public final class UrgencyOrder {
           .thenComparing(TodoItem::isKeepOut)
           // The aircraft of a late flight is unprotected now, which precedes every deadline.
           .thenComparing(item -> item.kind() != ItemKind.LATE_FLIGHT)
+          // An officer has just asked for this answer, and a pilot is waiting for it.
+          .thenComparing(item -> item.kind() != ItemKind.TAKE_OFF_CHECK)
           .thenComparing(TodoItem::time, EARLIEST_FIRST);
 
   private UrgencyOrder() {}

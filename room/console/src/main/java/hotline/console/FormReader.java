@@ -150,8 +150,8 @@ final class FormReader {
     InForm annotation = component.getAnnotation(InForm.class);
     boolean isInt = component.getType() == int.class || component.getType() == Integer.class;
     long max = isInt ? Integer.MAX_VALUE : annotation == null ? Long.MAX_VALUE : annotation.max();
-    if (!rawValue.matches("[0-9]{1,18}") || Long.parseLong(rawValue) > max) {
-
+    String sign = annotation != null && annotation.signed() ? "-?" : "";
+    if (!rawValue.matches(sign + "[0-9]{1,18}") || Long.parseLong(rawValue) > max) {
       throw createRefusal(component, "number-malformed", Sentence.of("field.number"));
     }
     return Long.parseLong(rawValue);

@@ -45,6 +45,9 @@ public @interface InForm {
    */
   boolean lines() default false;
 
+  /** Whether an integer field accepts a negative value. */
+  boolean signed() default false;
+
   /** The largest value that an integer field accepts. */
   long max() default Long.MAX_VALUE;
 

@@ -182,8 +182,8 @@ public sealed interface NoticeRequest extends Request {
       right = Right.SPEAK)
   record Reschedule(
       String entity,
-      @Nullable Long feet,
-      @Nullable Long seconds,
+      @InForm(signed = true) @Nullable Long feet,
+      @InForm(signed = true) @Nullable Long seconds,
       @Nullable String answers,
       @Nullable Integer version)
       implements NoticeRequest {}

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -134,19 +135,25 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
     return bars;
   }
 
-  /** Returns the positions at which the flights' conflicts begin, each only once. */
+  /** Returns the positions at which the flights' conflicts begin. */
   public List<String> conflictsOf(List<Row> rows) {
-    return rows.stream()
-        .flatMap(row -> row.conflicts().stream().map(it -> later(it.overlapStart(), row.start())))
-        .map(at -> SideChart.percent(Math.rint(x(at))))
-        .distinct()
-        .toList();
+    return marksOf(rows, row -> row.conflicts().stream().map(it -> it.overlapStart()));
   }
 
   /** Returns the positions at which the flights begin to meet other flights of this party. */
   public List<String> meetingsOf(List<Row> rows) {
+    return marksOf(rows, row -> row.meetings().stream().map(it -> it.meeting().start()));
+  }
+
+  /** Returns the positions at which the flights enter keep-outs. */
+  public List<String> keepOutsOf(List<Row> rows) {
+    return marksOf(rows, row -> row.keepOutEntries().stream());
+  }
+
+  /** Returns each position only once, so that a busy lane stays small. */
+  private List<String> marksOf(List<Row> rows, Function<Row, Stream<Instant>> times) {
     return rows.stream()
-        .flatMap(row -> row.meetings().stream().map(it -> later(it.meeting().start(), row.start())))
+        .flatMap(row -> times.apply(row).map(at -> later(at, row.start())))
         .map(at -> SideChart.percent(Math.rint(x(at))))
         .distinct()
         .toList();

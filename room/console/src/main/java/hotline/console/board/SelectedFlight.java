@@ -5,6 +5,7 @@ import hotline.api.query.IfRecordOpen;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
 import hotline.api.query.OutlookApi.Prospect;
+import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.view.FlightMoves;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
@@ -70,6 +71,23 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
 
   public boolean hasStarted() {
     return outlook.times().isEmpty();
+  }
+
+  /**
+   * Returns the entry of a flight that should have left, and is not known to have done so. It
+   * cannot fly as declared, so only its take-off check says what it would meet.
+   */
+  public Optional<TakeOff> overdue() {
+    return hasStarted()
+        ? board.page().api().departures().takeOff(row.notice().entity())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether the ground, or the way in which the flight was entered, rules out a descent.
+   */
+  public boolean cannotDescend() {
+    return !hasStarted() && outlook.levels().stream().noneMatch(each -> each.move().feet() < 0);
   }
 
   /** Returns whether the chosen move is worth a check. */

@@ -2,6 +2,7 @@ package hotline.console.notice;
 
 import hotline.api.page.Pages;
 import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews.AffectedFlight;
 import hotline.console.page.PageContext;
 import hotline.console.page.WordQuery;
 import hotline.console.present.FlightText;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The rows of the day board, filtered and sorted as the request's parameters specify. The flight
@@ -48,12 +50,19 @@ public record FlightBoard(PageContext page, Group own, Group others) {
     LEVEL
   }
 
-  /** A flight, its conflicts that have not ended, and its meetings with this party's flights. */
+  /**
+   * A flight, and what is in its way.
+   *
+   * @param conflicts its conflicts that have not ended
+   * @param meetings its meetings with this party's flights
+   * @param keepOutEntries the times at which it enters a keep-out
+   */
   public record Row(
       FlightText flight,
       Instant start,
       List<FlightViews.Conflict> conflicts,
       List<FlightMeetings.Met> meetings,
+      List<Instant> keepOutEntries,
       boolean isSelected) {
     public FlightViews.Notice notice() {
       return flight.notice();
@@ -96,6 +105,7 @@ public record FlightBoard(PageContext page, Group own, Group others) {
     String selected = page.submittedValue("select").replaceFirst("^flight:", "");
     Map<String, List<FlightViews.Conflict>> conflicts = FlightFinder.conflictsByFlight(page);
     Map<String, List<FlightMeetings.Met>> meetings = FlightMeetings.unintendedByFlight(page);
+    Map<String, List<Instant>> keepOutEntries = keepOutEntriesByFlight(page);
     FlightFinder finder = new FlightFinder(page, WordQuery.of(page.submittedValue("q")));
     Scope scope = scopeOf(page);
     List<FlightViews.Notice> notices =
@@ -106,7 +116,8 @@ public record FlightBoard(PageContext page, Group own, Group others) {
             .filter(it ->
                 scope != Scope.CONFLICTS
                     || conflicts.containsKey(it.entity())
-                    || meetings.containsKey(it.entity()))
+                    || meetings.containsKey(it.entity())
+                    || keepOutEntries.containsKey(it.entity()))
             .filter(finder::matches)
             .collect(Collectors.toCollection(ArrayList::new));
     if (!selected.isEmpty() && notices.stream().noneMatch(it -> it.entity().equals(selected))) {
@@ -121,6 +132,7 @@ public record FlightBoard(PageContext page, Group own, Group others) {
                   flight.start(),
                   conflicts.getOrDefault(notice.entity(), List.of()),
                   meetings.getOrDefault(notice.entity(), List.of()),
+                  keepOutEntries.getOrDefault(notice.entity(), List.of()),
                   notice.entity().equals(selected));
             })
             .sorted(comparatorFor(orderOf(page)).thenComparing(Row::start))
@@ -129,6 +141,16 @@ public record FlightBoard(PageContext page, Group own, Group others) {
         page,
         Group.of(page, "from", all.stream().filter(row -> row.notice().own()).toList()),
         Group.of(page, "others", all.stream().filter(row -> !row.notice().own()).toList()));
+  }
+
+  private static Map<String, List<Instant>> keepOutEntriesByFlight(PageContext page) {
+    return page.keepOuts().stream()
+        .flatMap(each -> Stream.ofNullable(each.affected()))
+        .flatMap(each -> each.flights().stream())
+        .collect(
+            Collectors.groupingBy(
+                AffectedFlight::entity,
+                Collectors.mapping(AffectedFlight::enters, Collectors.toList())));
   }
 
   public int total() {
