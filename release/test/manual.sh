@@ -37,7 +37,7 @@ north terms propose terms.cbor
 sign_terms
 stop south north
 
-chapter "traffic.md: a feed, an alert and its WARNING, a recording"
+chapter "traffic-feeds.md: a feed, an alert and its WARNING, a recording"
 # Two aircraft at FL330 meet head-on after 80 s.
 awk 'BEGIN {
   print "time_s,icao24,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg,vertical_rate_fpm"
@@ -47,7 +47,7 @@ awk 'BEGIN {
   } }' >shared/meeting.csv
 {
   printf '[feeds.tower]\nkind = "csv"\nat = "/mnt/meeting.csv"\n'
-  sed -En '/^    \[(separation|alerts|conformance)\]/,/^$/s/^    //p' $pages/guide/traffic.md
+  sed -En '/^    \[(separation|alerts|conformance)\]/,/^$/s/^    //p' $pages/operations/traffic-feeds.md
 } >>south$data/hotline.toml
 on south systemctl reload hotline
 eventually holds 'length == 1' south alert list
@@ -71,7 +71,7 @@ refuses 401 fetch /metrics
 refuses '40[13]' fetch /line/v1/line -H "$(bearer metrics.token)"
 says '"party": ?"south"' fetch /line/v1/line -H "$(bearer api.token)"
 metrics=$(fetch /metrics -H "$(bearer metrics.token)")
-for name in $(grep -ohE '\b(hotline|process)_[a-z_]+' $pages/operations/monitoring.md $pages/monitoring/*); do
+for name in $(grep -ohE '\b(hotline|process)_[a-z_]+' $pages/reference/monitoring.md $pages/monitoring/*); do
   grep -q "^# TYPE $name " <<<"$metrics" || fail "the docs name $name, which /metrics lacks"
 done
 echo HOTLINE_LOG_FORMAT=json >>south/etc/hotline/hotline.env

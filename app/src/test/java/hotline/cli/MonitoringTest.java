@@ -110,7 +110,7 @@ class MonitoringTest {
         .isEqualTo(ExitCode.REFUSED);
 
     List<String> served = extractMetricNames(httpGet("/metrics", readMetricsToken()).body());
-    assertThat(extractMetricNames(DocsTest.readPage("docs/operations/monitoring.md")))
+    assertThat(extractMetricNames(DocsTest.readPage("docs/reference/monitoring.md")))
         .hasSameElementsAs(served);
     for (String file : List.of("alerts.yml", "dashboard.json")) {
       assertThat(extractMetricNames(DocsTest.readPage("docs/monitoring/" + file)))

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Starts earlier releases on a line on which the current build has used every feature, as
- * docs/operations/upgrade.md and older-releases.md describe. The releases are built from the Git
+ * docs/operations/going-back.md and older-releases.md describe. The releases are built from the Git
  * history.
  */
 @LongTest
