@@ -143,6 +143,16 @@ record Reading(String party, String command, JsonNode output) {
             .equals(older.asString());
   }
 
+  /**
+   * Returns whether a newer build gives the label of a strip's ended flight, for which releases up
+   * to 0.8.0 gave its reference after a restart.
+   */
+  private static boolean isLabelOfEndedFlight(String path, JsonNode newer, JsonNode older) {
+    return path.matches(".*: aircraft list: /\\d+/flight/name")
+        && newer.asString("").equals("ENDED")
+        && older.asString("").matches("N-\\w{5}");
+  }
+
   /** Returns whether two arrays are equally long. A later build may append import settings. */
   private static boolean haveComparableLengths(
       String path, JsonNode saved, JsonNode other, boolean isOlder) {
@@ -168,6 +178,7 @@ record Reading(String party, String command, JsonNode output) {
     } else if (!saved.equals(other)
         && !isSameRoundedTime(path, saved, other)
         && !isSamePlace(path, isOlder ? saved : other, isOlder ? other : saved)
+        && !isLabelOfEndedFlight(path, isOlder ? saved : other, isOlder ? other : saved)
         && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
             && saved.isString()
             && other.isString())) {
