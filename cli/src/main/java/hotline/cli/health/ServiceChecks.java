@@ -163,7 +163,7 @@ final class ServiceChecks {
     List<FeedConfig> feeds = config.traffic().feeds();
     String none = "No feed is configured, so this node warns of no aircraft in flight.";
     if (feeds.isEmpty()) {
-      String advice = "Add one (docs/guide/traffic.md#set-it-up), or confirm with --without-feed.";
+      String advice = "Add one (docs/operations/traffic-feeds.md), or confirm with --without-feed.";
       return HealthFinding.passed(
           "feed",
           isFeedWaived ? none + " Your party has chosen this." : "Note: " + none + " " + advice);

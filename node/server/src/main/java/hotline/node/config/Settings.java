@@ -140,7 +140,7 @@ record Settings(
     @Setting(help = "The aircraft that belong to this party without a flight.") Aircraft aircraft,
     @Setting(
             help =
-                "This party's airfields and helipads that the map lacks; see docs/guide/traffic.md.",
+                "This party's airfields and helipads that the map lacks; see docs/operations/traffic-feeds.md.",
             example = "{pibor = {position = '6.79N 33.13E', elevation = '1350ft'}}")
         Map<String, BaseSetting> bases,
     @Setting(help = "When this party's aircraft are considered outside their notices.")
@@ -150,7 +150,7 @@ record Settings(
         TerrainSection terrain,
     @Setting(help = "Single sign-on by OpenID Connect; see docs/operations/sso.md.") SsoSection sso,
     @Setting(
-            help = "The sources of live traffic; see docs/guide/traffic.md.",
+            help = "The sources of live traffic; see docs/operations/traffic-feeds.md.",
             example = "{tower = {kind = 'sbs', at = '127.0.0.1:30003'}}")
         Map<String, FeedSource> feeds,
     @Setting(

@@ -48,7 +48,7 @@ public final class HealthService implements HealthApi {
   private static final Logger LOG = LoggerFactory.getLogger(HealthService.class);
 
   // For each health check, how long a successful observation counts as recent.
-  // docs/operations/monitoring.md lists these values.
+  // docs/reference/monitoring.md lists these values.
   private static final Duration PEER_OBSERVATION_MAX_AGE = Duration.ofSeconds(15);
   private static final Duration CLOCK_OBSERVATION_MAX_AGE = Duration.ofMinutes(1);
   private static final Duration RECORD_OBSERVATION_MAX_AGE = Duration.ofSeconds(90);
