@@ -2,6 +2,7 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
@@ -121,6 +122,7 @@ final class RowReader {
     if (faults.isEmpty()) {
       flight = FlightRow.ofSortie(ref, day, label, category.orElseThrow(), sortie.orElseThrow());
       content = flight.content();
+      sortie.map(EnteredFlight::sortie).map(EnteredSortie::readBack).ifPresent(notes::add);
     }
   }
 
