@@ -5,14 +5,25 @@ import hotline.api.query.ItemKind;
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TodoItem;
 import hotline.text.Sentence;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 
 /** Creates one item for each of this party's flights that is about to take off. */
 final class TakeOffItems {
+  /** The list opens its first cards, which must include the answer to the latest press. */
+  private static final Comparator<TakeOff> LATEST_ANSWER_FIRST =
+      Comparator.comparing(
+          flight -> flight.answer() == null ? Instant.MIN : flight.answer().checked(),
+          Comparator.reverseOrder());
+
   private TakeOffItems() {}
 
   static List<TodoItem> of(RuleContext context) {
-    return context.api().departures().takeOffs().stream().map(TakeOffItems::toItem).toList();
+    return context.api().departures().takeOffs().stream()
+        .sorted(LATEST_ANSWER_FIRST)
+        .map(TakeOffItems::toItem)
+        .toList();
   }
 
   private static TodoItem toItem(TakeOff flight) {

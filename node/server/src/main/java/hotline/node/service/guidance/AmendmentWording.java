@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -165,7 +166,8 @@ final class AmendmentWording {
   }
 
   /** Lists the levels of a sortie. Their range would read as permission to fly a whole block. */
-  private static Instruction describeLegs(List<String> levels) {
+  private static Instruction describeLegs(List<String> legs) {
+    List<String> levels = Set.copyOf(legs).size() == 1 ? legs.subList(0, 1) : legs;
     List<Sentence> spoken =
         levels.stream()
             .map(SortieText::limitsOf)

@@ -115,9 +115,11 @@ public final class OutlookService implements OutlookApi {
         findLock(flight, move).orElse(null));
   }
 
-  private static Optional<Sentence> findLock(MovableFlight flight, Displacement move) {
+  private Optional<Sentence> findLock(MovableFlight flight, Displacement move) {
+    var entity = flight.ref().entity();
+    String name = node.store().label(entity).orElseGet(() -> NoticeText.shortReference(entity));
     return (move.feet() != 0 && flight.locks().level()) || (move.us() != 0 && flight.locks().time())
-        ? Optional.of(Sentence.of("plan.locked", NoticeText.shortReference(flight.ref().entity())))
+        ? Optional.of(Sentence.of("plan.locked", name))
         : Optional.empty();
   }
 

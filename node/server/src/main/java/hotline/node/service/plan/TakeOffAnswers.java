@@ -6,6 +6,9 @@ import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
+import hotline.api.view.EnteredSortie.Leg;
 import hotline.api.view.LineAction;
 import hotline.api.view.Permissions;
 import hotline.api.view.PlanViews;
@@ -137,15 +140,21 @@ final class TakeOffAnswers {
     return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(wait.takeOffUs())));
   }
 
-  /** Returns the level as it would be entered, or for a sortie the change of all its levels. */
+  /** Returns the level as it would be entered, or the change if the flight has several levels. */
   private Object levelOf(Notice flight, Option option) {
     return notices
         .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
-        .filter(each -> each.sortie() == null && !each.levels().isEmpty())
+        .filter(each -> !each.levels().isEmpty() && hasOneLevel(each))
         .<Object>map(
             each -> new TitleNames.Identifier(MovedLevels.of(each.levels(), option.feet())))
         .orElseGet(
             () -> Sentence.of("take-off.other-level", PlanViews.describeMove(option.feet(), 0)));
+  }
+
+  private static boolean hasOneLevel(EnteredFlight flight) {
+    EnteredSortie sortie = flight.sortie();
+    return sortie == null
+        || sortie.legs().stream().filter(Leg::isAirborne).map(Leg::level).distinct().count() == 1;
   }
 
   private List<Candidate> candidatesOf(
