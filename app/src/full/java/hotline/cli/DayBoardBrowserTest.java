@@ -89,7 +89,10 @@ class DayBoardBrowserTest {
         desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
         desk.fillField("pasted", sheet()).pressButton(language.text("import.read-text"));
         desk.screenshot("board-sheet-" + code);
-        desk.locateAll("input[name=keys]").all().forEach(Locator::check);
+        // The sortie that should have left needs the officer's decision.
+        assertThat(desk.locateAll("input[name=keys]:checked").count())
+            .isGreaterThanOrEqualTo(SORTIES - 1);
+        desk.locateAll("input[name=keys]").first().check();
         desk.pressButton(language.text("import.declare"));
         TwoPartyLine.awaitJson(
             line.northData,
@@ -122,10 +125,12 @@ class DayBoardBrowserTest {
 
   /** The late sortie cannot fly as declared, so the board must give no finding about that. */
   private static void checkTheLateSortieAmongConflicts(OfficerBrowser desk, Language language) {
-    desk.click(row(desk, 0).locator("th a")).awaitText("#finding", language.text("board.overdue"));
+    desk.click(row(desk, 0).locator("th a"))
+        .awaitText("#departure", language.text("board.overdue"));
     desk.click(row(desk, 0).locator("[data-key=ready]"));
-    desk.awaitText("#finding", language.text("board.take-off-now"));
+    desk.awaitText("#departure", language.text("board.take-off-now"));
     PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer")).isInViewport();
+    assertThat(desk.locateAll("#finding").count()).isZero();
     desk.screenshot("board-late-" + language.code());
   }
 

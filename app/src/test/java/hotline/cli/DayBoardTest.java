@@ -117,7 +117,9 @@ class DayBoardTest {
         all -> TwoPartyLine.hasElementWithField(all, "entity", other.entity()));
     List<Object> before = traces();
 
-    assertThat(select(own, 0, 0)).contains("As declared").doesNotContain("/reschedule");
+    assertThat(select(own, 0, 0))
+        .contains("As declared")
+        .doesNotContain("/reschedule", "value=\"ACTIVATED\"");
     assertThat(select(own, 2_000, 0)).contains("trace proposed", "/reschedule");
     assertThat(select(own, 0, 2_700)).contains("trace proposed", "does not know exactly");
     assertThat(select(own, Long.MIN_VALUE, 7)).contains("As declared");

@@ -49,7 +49,7 @@
     @if(notice.own() && page.offers(Right.SPEAK))
       @if(!over && NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn")@endif
       @if(notice.state() == NoticeStatus.ACCEPTED && !over)
-        @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")
+        @if(row.offersFlying(page.now()))@template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")@endif
       @elseif(!flight.hasEnded())
         @template.notice.end(page, flight, "btn quiet")
       @endif

@@ -31,18 +31,15 @@
     <a class="btn quiet" href="${board.urlFrom(board.own(), board.own().first())}">${page.text("board.close")}</a>
   </header>
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
-    !{var overdue = selected.overdue().orElse(null);}
-    @if(overdue == null)
+    !{var takeOff = selected.takeOff().orElse(null);}
+    @if(takeOff != null && takeOff.answer() != null)
+      <p class="chosen-move" id="departure"><span>${page.text("board.take-off-now")} <b>${page.localise(takeOff.answer().headline())}</b></span></p>
+    @elseif(takeOff != null)
+      <p class="chosen-move" id="departure">${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</p>
+    @endif
+    @if(takeOff == null || !selected.hasStarted())
       @template.board.outlook(page, selected)
       @template.board.choice(page, selected)
-    @else
-      <p class="chosen-move" id="finding">
-        @if(overdue.answer() == null)
-          ${overdue.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", overdue.planned()) : page.text("board.overdue")}
-        @else
-          <span>${page.text("board.take-off-now")} <b>${page.localise(overdue.answer().headline())}</b></span>
-        @endif
-      </p>
     @endif
   @endfor
 </section>

@@ -24,7 +24,9 @@
     @if(notice.broad() != null)<p class="note" data-key="broad">${page.text("broad.due.why")}</p>@endif
     <div class="row" data-key="state">
       @if(NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn big")@endif
-      @if(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
+      @if(notice.state() == NoticeStatus.ACCEPTED && notice.broad() != null)
+        @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("strip.activate", hotline.console.page.Format.isolateValue(flight.name())), "btn big")
+      @elseif(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), inConflict ? "btn big" : "btn go big")
       @endif
       @if(NoticePage.canAmend(page, notice))

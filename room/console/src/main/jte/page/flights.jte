@@ -12,7 +12,7 @@
   @for(var row : board.own().selected().stream().toList())@template.board.selected(page, board, row)@endfor
   <section class="pane day-list" aria-labelledby="ht">
     <header>
-      <h2 id="ht"><span id="ht-count" data-live>${page.hasUrgentProfile() && conflicts == 0 ? page.text("profile.not-checked", page.line().urgentProfile().displayName()) : page.text("flights.count", conflicts, board.total())}</span></h2>
+      <h2 id="ht"><span id="ht-count" data-live>${page.hasUrgentProfile() && conflicts == 0 ? page.text("profile.not-checked", page.line().urgentProfile().displayName()) : page.text("flights.count", board.conflictCount(), board.total())}</span></h2>
       <div id="ht-resolve" data-live>
         @if(conflicts > 0 && page.offers(Right.SPEAK) && page.permissions().allows(LineAction.MOVE))@template.plan.resolve(page)@endif
       </div>

@@ -74,13 +74,11 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
   }
 
   /**
-   * Returns the entry of a flight that should have left, and is not known to have done so. It
-   * cannot fly as declared, so only its take-off check says what it would meet.
+   * Returns the entry of a flight that is about to take off. If such a flight {@link #hasStarted},
+   * it cannot fly as declared, and only its take-off check says what it would meet.
    */
-  public Optional<TakeOff> overdue() {
-    return hasStarted()
-        ? board.page().api().departures().takeOff(row.notice().entity())
-        : Optional.empty();
+  public Optional<TakeOff> takeOff() {
+    return board.page().api().departures().takeOff(row.notice().entity());
   }
 
   /**

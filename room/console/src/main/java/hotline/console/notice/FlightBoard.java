@@ -8,6 +8,7 @@ import hotline.console.page.WordQuery;
 import hotline.console.present.FlightText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,10 +27,13 @@ import java.util.stream.Stream;
  *
  * @param own this party's flights
  * @param others the other parties' flights
+ * @param conflictCount the number of conflicts with any flight or keep-out, whatever the filter
  */
-public record FlightBoard(PageContext page, Group own, Group others) {
+public record FlightBoard(PageContext page, Group own, Group others, long conflictCount) {
   public static final String PATH = "/flights";
   public static final int ROWS_MAX = 30;
+
+  private static final Duration ACTIVATION_LEAD_MAX = Duration.ofHours(1);
 
   /** The parameters of the filter, which the forms in the rows send back. */
   public static final List<String> FILTER_FIELDS = List.of("q", "show", "over", "sort");
@@ -66,6 +70,14 @@ public record FlightBoard(PageContext page, Group own, Group others) {
       boolean isSelected) {
     public FlightViews.Notice notice() {
       return flight.notice();
+    }
+
+    /**
+     * Returns whether the row has the button that activates the flight, which cannot be undone. For
+     * a broad flight, a press at the take-off would reveal that time.
+     */
+    public boolean offersFlying(Instant now) {
+      return notice().broad() == null && start.isBefore(now.plus(ACTIVATION_LEAD_MAX));
     }
   }
 
@@ -140,7 +152,10 @@ public record FlightBoard(PageContext page, Group own, Group others) {
     return new FlightBoard(
         page,
         Group.of(page, "from", all.stream().filter(row -> row.notice().own()).toList()),
-        Group.of(page, "others", all.stream().filter(row -> !row.notice().own()).toList()));
+        Group.of(page, "others", all.stream().filter(row -> !row.notice().own()).toList()),
+        page.activeConflicts().count()
+            + meetings.values().stream().mapToLong(List::size).sum() / 2
+            + keepOutEntries.values().stream().mapToLong(List::size).sum());
   }
 
   private static Map<String, List<Instant>> keepOutEntriesByFlight(PageContext page) {
