@@ -9,6 +9,7 @@ const HEADINGS =
   "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls";
 const SOUNDING = "[data-state=unaccepted]";
 const CALL = "[data-key^=call-]:has(.call)";
+const TAKE_OFF = ":has(.take-off-answer)";
 const WARN = "> .do > form[action$='/warn']";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
 const ESSENTIAL = `[data-pin=danger], [data-pin]:has(${WARN}), [data-pin=stop]:has(.answer, .confirm), ${CALL}`;
@@ -91,9 +92,13 @@ function foldToFit(cards, required, frozen) {
       );
   const overflows = (items = wanted) =>
     heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
+  // The answer to the latest press of Ready is silent, but a pilot is waiting for it.
+  const awaited = cards[0]?.dataset.pin ? undefined : cards.find((card) => card.matches(TAKE_OFF));
   /** @param {HTMLElement} card */
   const worth = (card) =>
-    Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
+    Number(card.dataset.id === chosenId) +
+    2 * Number(card.matches(`${SOUNDING}, :has(.answer)`)) +
+    4 * Number(card === awaited);
 
   // Above another page, a phone has room for little more than the rows and a call.
   if (phone.matches && !column.closest(".list-view"))
