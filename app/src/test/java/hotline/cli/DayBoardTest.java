@@ -133,8 +133,8 @@ class DayBoardTest {
     assertThat(outlook(own, 2_700).chosen().finding()).isEqualTo(Finding.CONFLICT);
     assertThat(select(own, 0, 2_700)).contains("In the way").doesNotContain("/reschedule");
 
-    var applied = north.submit(new NoticeRequest.Reschedule(own.entity(), null, -1_800L, null, 1));
-    assertThat(applied.done()).as(applied.toString()).isTrue();
+    Cli.runSuccessfully(
+        "notice", "reschedule", "--data", line.northData, own.entity(), "--seconds", "-1800");
     assertThat(outlook(own, 0).takeOff()).isEqualTo("2030-03-04T09:32:00Z");
     assertThat(select(own, 2_000, 0))
         .as("a choice for the earlier version")

@@ -18,7 +18,7 @@
 !{var finding = page.word("board.finding", outlook.chosen().finding());}
 <div class="choosing">
   <form class="row" method="get" action="/flights#flight-${entity}" data-key="choose-${outlook.version()}">
-    @template.notice.boardFields(page, entity)
+    @template.part.boardFields(page, entity)
     <input type="hidden" name="version" value="${outlook.version()}">
     @if(!selected.hasStarted())
       <select name="seconds" aria-label="${page.text("board.take-off")}">
@@ -47,7 +47,7 @@
     !{var search = Form.forAction(page, "/act/notices/" + entity + "/find-shift").withFields("do");}
     @template.part.form(search, css = "row", explain = false, body = @`
       @template.part.hidden(search, "do", "here")
-      @template.notice.boardFields(page, entity)
+      @template.part.boardFields(page, entity)
       <button class="btn" formaction="${search.action() + "#flight-" + entity}">${page.text("board.search")}</button>
     `)
   @endif
@@ -70,7 +70,7 @@
     !{var apply = selected.hasStarted() ? page.form(NoticeRequest.Shift.class, entity).withFields("feet") : page.form(NoticeRequest.Reschedule.class, entity);}
     <div data-key="apply-${outlook.version()}:${move.feet()}:${move.seconds()}">
       @template.part.form(apply, css = "row", id = "apply", body = @`
-        @template.notice.boardFields(page, entity)
+        @template.part.boardFields(page, entity)
         @template.part.hidden(apply, "version", outlook.version())
         @template.part.hidden(apply, "answers", NoticePage.openConflictMessageId(selected.row().conflicts()))
         @template.part.hidden(apply, "feet", move.feet())

@@ -14,7 +14,7 @@
 @if(next != NoticeStatus.ACTIVATED || page.permissionsFor(notice.entity()).allows(LineAction.ACTIVATE))
   @template.part.form(form, css = "row", explain = false, body = @`
     @template.part.hidden(form, "version", notice.version())
-    @template.notice.boardFields(page, notice.entity())
+    @template.part.boardFields(page, notice.entity())
     <button class="${css}" name="state" value="${next.name()}" data-key="${next.name()}"
             formaction="${form.action() + (onBoard ? "#flight-" + notice.entity() : "")}">${label}</button>
   `)

@@ -1,5 +1,5 @@
 <%-- A flight that is about to take off: the answer of its check, or the buttons that start one. --%>
-@import hotline.api.query.TakeOffApi.TakeOffChoice
+@import hotline.api.request.TakeOffChoice
 @import hotline.api.query.TakeOffApi.TakeOffResult
 @import hotline.api.query.TakeOffApi.TakeOffStage
 @import hotline.api.request.NoticeRequest

@@ -6,7 +6,7 @@
 @param String css
 @if(page.offers(Right.SPEAK) && page.api().urgentOnly().isEmpty())
   @template.part.form(page.form(NoticeRequest.Ready.class, entity), css = "row", explain = false, body = @`
-    @template.notice.boardFields(page, entity)
+    @template.part.boardFields(page, entity)
     <button class="${css}" data-key="ready">${page.text("take-off.ready")}</button>
   `)
 @endif

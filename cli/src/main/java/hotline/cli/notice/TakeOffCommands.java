@@ -5,10 +5,10 @@ import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
-import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.RequestEnumParser;
+import hotline.api.request.TakeOffChoice;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
@@ -18,8 +18,10 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code hotline notice} commands for a flight that is about to take off. */
@@ -63,6 +65,39 @@ abstract class TakeOffCommands extends GuidanceCommands {
       output.printLine(
           "%s: hotline notice take-off %s %s".formatted(each.words(), reference, choice));
     }
+  }
+
+  @Command(
+      footer = "hotline notice reschedule --data north N-GR7SJ --seconds 1500",
+      description = {
+        "Gives a flight that has not started another take-off time or level, if it is free there.",
+        "Unlike a shift, the change may exceed the limits of the terms."
+      })
+  int reschedule(
+      @Mixin NodeOptions node,
+      @Mixin VersionOption version,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Option(
+              names = "--feet",
+              paramLabel = "±N",
+              description = "Feet to move up, or down if negative.")
+          @Nullable Long feet,
+      @Option(
+              names = "--seconds",
+              paramLabel = "±N",
+              description = "Seconds to move later, or earlier if negative.")
+          @Nullable Long seconds) {
+    if (feet == null && seconds == null) {
+      throw node.usageError("Give --feet, --seconds or both.");
+    }
+    return node.submit(line ->
+        new NoticeRequest.Reschedule(
+            NoticeCommand.findNotice(line, reference).entity(),
+            feet,
+            seconds,
+            null,
+            version.expectedVersion));
   }
 
   @Command(

@@ -2,11 +2,11 @@ package hotline.demo.chapter;
 
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
-import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.query.TakeOffApi.TakeOffStage;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.TakeOffChoice;
 import hotline.casebook.guide.Caption;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;

@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.TakeOffChoice;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
@@ -43,13 +44,6 @@ public interface TakeOffApi {
     OTHER_LEVEL,
     NOT_KNOWN,
     NO_MOVE
-  }
-
-  /** What an officer can do after a take-off check. */
-  enum TakeOffChoice {
-    NOW,
-    WAIT,
-    LEVEL
   }
 
   /**

@@ -2,7 +2,6 @@ package hotline.api.request;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
-import hotline.api.query.TakeOffApi;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.NoticeStatus;
 import java.util.List;
@@ -241,7 +240,7 @@ public sealed interface NoticeRequest extends Request {
 
   /**
    * States that a flight is still on the ground, and checks it for a take-off now. The flight does
-   * not change, and {@link TakeOffApi} lists the answer. Nothing is sent for a broad flight.
+   * not change, and {@code TakeOffApi} lists the answer. Nothing is sent for a broad flight.
    */
   @Operation(
       path = "/notices/{entity}/ready",
@@ -259,7 +258,7 @@ public sealed interface NoticeRequest extends Request {
       path = "/notices/{entity}/take-off",
       summary = "Accept an option of a take-off check",
       right = Right.SPEAK)
-  record AcceptTakeOff(String entity, TakeOffApi.TakeOffChoice choice, @Nullable Long answer)
+  record AcceptTakeOff(String entity, TakeOffChoice choice, @Nullable Long answer)
       implements NoticeRequest {}
 
   /**

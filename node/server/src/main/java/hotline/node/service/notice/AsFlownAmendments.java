@@ -123,29 +123,31 @@ public final class AsFlownAmendments {
     if (terms == null) {
       return StatementService.refused(Refusals.NO_TERMS);
     }
-    return planning.amendNotice(
-        shift.entity(),
-        shift.version(),
-        current -> {
-          FlightAirspace earlier = notices.ownAirspace(current.versionRef());
-          FlightAirspace next = change.apply(earlier).orElse(null);
-          if (next == null) {
-            return ifImpossible;
-          }
-          ObjectNode stored = JsonMapper.shared().valueToTree(shift);
-          if (earlier.isBroad() && !next.isBroad()) {
-            stored.put("broad", false);
-          }
-          return planning.declare(
-              PlanningService.nextVersionRef(current),
-              current.category(),
-              null,
-              stored.toString(),
-              next,
-              shift.answers(),
-              current.release(),
-              terms,
-              notices::submit);
-        });
+    return planning
+        .turns()
+        .amendNotice(
+            shift.entity(),
+            shift.version(),
+            current -> {
+              FlightAirspace earlier = notices.ownAirspace(current.versionRef());
+              FlightAirspace next = change.apply(earlier).orElse(null);
+              if (next == null) {
+                return ifImpossible;
+              }
+              ObjectNode stored = JsonMapper.shared().valueToTree(shift);
+              if (earlier.isBroad() && !next.isBroad()) {
+                stored.put("broad", false);
+              }
+              return planning.declare(
+                  PlanningService.nextVersionRef(current),
+                  current.category(),
+                  null,
+                  stored.toString(),
+                  next,
+                  shift.answers(),
+                  current.release(),
+                  terms,
+                  notices::submit);
+            });
   }
 }

@@ -194,7 +194,7 @@ public final class KeyedDeclarations {
 
   private Optional<Reply> findOutcome(NoticeRef notice) {
     // The outbox comes first, so that a notice that is recorded between the two checks is found.
-    boolean isQueued = planning.hasDeclarationInOutbox(notice.entity());
+    boolean isQueued = planning.turns().hasDeclarationInOutbox(notice.entity());
     boolean isRecorded =
         notices
             .notice(notice.entity().hex())

@@ -13,8 +13,6 @@ import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.base.Reference;
-import hotline.line.body.Body;
-import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
@@ -32,26 +30,18 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.LevelWarnings;
-import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.message.MessageService;
-import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -59,16 +49,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Previews, declares and amends this party's notices. */
 public final class PlanningService {
-  /**
-   * The maximum number of times that a move is submitted if it is refused as stale, that is, as
-   * based on an outdated copy of the record. Since version 2 of the rules, two attempts are always
-   * enough.
-   */
-  public static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
-
-  /** How long a move waits for the moves of other flights to be checked and recorded. */
-  private static final Duration MOVE_WAIT_MAX = Duration.ofSeconds(30);
-
   private static final JsonMapper JSON_MAPPER = JsonMapper.shared();
 
   private final ServiceContext context;
@@ -82,11 +62,7 @@ public final class PlanningService {
   private final ConflictViews conflicts;
   private final FlightReader flightReader;
   private final BroadFlights broadFlights;
-
-  /** The notices for which an amendment is in progress. */
-  private final Set<EntityId> noticesBeingAmended = ConcurrentHashMap.newKeySet();
-
-  private final Lock moveLock = new ReentrantLock(true);
+  private final AmendmentTurns turns;
 
   public PlanningService(
       ServiceContext context,
@@ -106,6 +82,7 @@ public final class PlanningService {
     this.random = random;
     this.conflicts = conflicts;
     draftService = new DraftService(context, store, noticeService, conflicts);
+    turns = new AmendmentTurns(context, noticeService);
     flightReader = new FlightReader(context, store);
     broadFlights = new BroadFlights(context, detailExchange, store, noticeService);
   }
@@ -127,7 +104,7 @@ public final class PlanningService {
     String entity = request.entity();
     return entity == null
         ? declareNewNotice(request, submitter)
-        : amendNotice(
+        : turns.amendNotice(
             entity,
             request.version(),
             current -> replaceNotice(current, request, terms.get(), submitter));
@@ -183,86 +160,8 @@ public final class PlanningService {
     return new NoticeRef(current.entity(), current.version() + 1);
   }
 
-  /**
-   * Amends one of this party's notices. Only one amendment may be in progress at a time, so that
-   * the volumes of a signed version are not overwritten by another attempt at the same version.
-   */
-  public Reply amendNotice(
-      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> amendment) {
-    Optional<EntityId> found = noticeService.findLiveNotice(idOrReference).map(Notice::entity);
-    if (found.isEmpty()) {
-      return StatementService.refused(Refusals.NOTICE_UNKNOWN, idOrReference);
-    }
-    if (!noticesBeingAmended.add(found.get())) {
-      return amendmentPendingRefusal();
-    }
-    try {
-      // Check the outbox before the state of the line, so that a declaration that is recorded
-      // between the two checks is not missed.
-      if (hasDeclarationInOutbox(found.get())) {
-        return amendmentPendingRefusal();
-      }
-      Optional<Notice> current = context.read(state -> state.notices().findLive(found.get()));
-      if (current.isEmpty()) {
-        return StatementService.refused(Refusals.NOTICE_UNKNOWN, idOrReference);
-      }
-      return current.get().party().equals(context.party())
-          ? NoticeText.refusalIfOutdated(current.get(), expectedVersion)
-              .orElseGet(() -> amendment.apply(current.get()))
-          : StatementService.refused(Refusals.NOT_OWNER, current.get().party());
-    } finally {
-      noticesBeingAmended.remove(found.get());
-    }
-  }
-
-  /**
-   * Amends a notice with a function that first checks the move, and calls it again if the amendment
-   * is refused as stale. Such moves take turns, because two that were checked at the same time
-   * could both take the same free airspace.
-   */
-  public Reply moveNotice(
-      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> move) {
-    if (!awaitTurnToMove()) {
-      return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.move-waits"));
-    }
-    try {
-      for (int attempt = 1; ; attempt++) {
-        Reply reply = amendNotice(idOrReference, expectedVersion, move);
-        if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
-          return reply;
-        }
-      }
-    } finally {
-      moveLock.unlock();
-    }
-  }
-
-  private boolean awaitTurnToMove() {
-    try {
-      Duration wait = context.threads().allowedBlockingTime(MOVE_WAIT_MAX);
-      return moveLock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
-  }
-
-  /** Returns whether a statement was refused as based on an outdated copy of the record. */
-  public static boolean isRefusedAsStale(Reply reply) {
-    return reply.code().equals(Refusals.STALE.code());
-  }
-
-  private static Reply amendmentPendingRefusal() {
-    return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.amendment-waits"));
-  }
-
-  boolean hasDeclarationInOutbox(EntityId entity) {
-    return context.outbox().waitingStatements().stream()
-        .filter(each -> each.header().kind() == Kind.NOTICE.code())
-        .anyMatch(each ->
-            Body.decode(Kind.NOTICE, each.content())
-                    instanceof Decoded.Value<Body>(NoticeBody.Declare declared)
-                && declared.entity().equals(entity));
+  public AmendmentTurns turns() {
+    return turns;
   }
 
   private Reply declare(
@@ -547,8 +446,8 @@ public final class PlanningService {
 
   /**
    * Declares the next version of a notice with moved volumes. This method must be called from
-   * within {@link #amendNotice}. If the statement is refused as stale, it is not resubmitted, so
-   * that the caller can first check the move for conflicts again.
+   * within {@link AmendmentTurns#amendNotice}. If the statement is refused as stale, it is not
+   * resubmitted, so that the caller can first check the move for conflicts again.
    *
    * @param planned whether the move belongs to a plan
    */

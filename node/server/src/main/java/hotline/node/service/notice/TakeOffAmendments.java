@@ -58,7 +58,7 @@ public final class TakeOffAmendments {
   }
 
   /**
-   * Applies an option. This method must be called from within {@link PlanningService#amendNotice}.
+   * Applies an option. This method must be called from within {@link AmendmentTurns#amendNotice}.
    * An amendment that is refused as stale is not resubmitted, so that it can be checked again.
    *
    * @param waitUs the time from a take-off now to that of the option

@@ -174,7 +174,9 @@ public final class OutlookService implements OutlookApi {
             request.version(),
             true);
     try {
-      return planning.moveNotice(shift.entity(), shift.version(), each -> amend(each, shift));
+      return planning
+          .turns()
+          .moveNotice(shift.entity(), shift.version(), each -> amend(each, shift));
     } catch (RefusedException refused) {
       return refused.reply();
     }

@@ -11,8 +11,8 @@ import hotline.node.base.Threads;
 import hotline.node.details.RateLimitedException;
 import hotline.node.message.StatementText;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.notice.AmendmentTurns;
 import hotline.node.service.notice.LinkedFlights;
-import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
@@ -317,9 +317,9 @@ final class PlanApplication implements PlanTask {
     moves.onRefused(move);
     ownNoticesAtLastMoveCheck = null;
     boolean mayRetry =
-        PlanningService.isRefusedAsStale(refusal)
+        AmendmentTurns.isRefusedAsStale(refusal)
             && attemptsByFlight.getOrDefault(move.flight(), 0)
-                < PlanningService.STALE_SUBMIT_ATTEMPTS_MAX;
+                < AmendmentTurns.STALE_SUBMIT_ATTEMPTS_MAX;
     if (!mayRetry && failure == null) {
       failure = refusal;
     }

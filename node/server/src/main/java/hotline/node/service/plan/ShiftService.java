@@ -62,17 +62,19 @@ final class ShiftService {
         || displacement.us() % limits.timeStepUs() != 0) {
       return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, describeShiftLimits(limits));
     }
-    return planningService.moveNotice(
-        request.entity(),
-        request.version(),
-        notice -> {
-          MovableFlight flight = MovableFlight.load(notice, surveyFactory);
-          requireMoveAllowed(flight, displacement, limits);
-          if (Boolean.TRUE.equals(request.onlyIfClear())) {
-            requireFreeOfConflicts(flight, displacement);
-          }
-          return submitMove(notice, flight, displacement, request, terms, false);
-        });
+    return planningService
+        .turns()
+        .moveNotice(
+            request.entity(),
+            request.version(),
+            notice -> {
+              MovableFlight flight = MovableFlight.load(notice, surveyFactory);
+              requireMoveAllowed(flight, displacement, limits);
+              if (Boolean.TRUE.equals(request.onlyIfClear())) {
+                requireFreeOfConflicts(flight, displacement);
+              }
+              return submitMove(notice, flight, displacement, request, terms, false);
+            });
   }
 
   /**
@@ -81,10 +83,12 @@ final class ShiftService {
    */
   Reply enqueueCheckedMove(
       MovableFlight flight, Displacement displacement, NoticeRequest.Shift request, Terms terms) {
-    return planningService.amendNotice(
-        request.entity(),
-        request.version(),
-        notice -> submitMove(notice, flight, displacement, request, terms, true));
+    return planningService
+        .turns()
+        .amendNotice(
+            request.entity(),
+            request.version(),
+            notice -> submitMove(notice, flight, displacement, request, terms, true));
   }
 
   private Reply submitMove(

@@ -6,10 +6,10 @@ import hotline.api.Reply;
 import hotline.api.query.NodeQueries;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
-import hotline.api.query.TakeOffApi.TakeOffChoice;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.TakeOffChoice;
 import hotline.flight.Departure;
 import hotline.flight.TakeOffCheck;
 import hotline.line.base.NoticeRef;
@@ -22,6 +22,7 @@ import hotline.node.base.RuleRefusals;
 import hotline.node.own.TakeOffStore;
 import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.notice.AmendmentTurns;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffAmendments;
@@ -151,7 +152,7 @@ public final class TakeOffService {
   /** Applies an option, and checks it again if its amendment is refused as stale. */
   public Reply accept(NoticeRequest.AcceptTakeOff request) {
     try {
-      return planning.moveNotice(request.entity(), null, each -> accept(each, request));
+      return planning.turns().moveNotice(request.entity(), null, each -> accept(each, request));
     } catch (RefusedException refused) {
       return refused.reply();
     }
@@ -177,7 +178,7 @@ public final class TakeOffService {
     }
     long waitUs = option.takeOffUs() - survey.now.takeOffUs();
     Reply reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
-    if (!PlanningService.isRefusedAsStale(reply)) {
+    if (!AmendmentTurns.isRefusedAsStale(reply)) {
       list.removeAnswer(flight.versionRef());
     }
     return reply;

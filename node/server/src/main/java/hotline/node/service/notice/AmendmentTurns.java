@@ -1,0 +1,132 @@
+package hotline.node.service.notice;
+
+import hotline.api.RefusalCodes;
+import hotline.api.Reply;
+import hotline.line.base.EntityId;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
+import hotline.line.notice.Notice;
+import hotline.line.rule.Refusals;
+import hotline.node.service.common.NoticeText;
+import hotline.node.service.common.ServiceContext;
+import hotline.node.service.common.StatementService;
+import hotline.record.cbor.Decoded;
+import hotline.text.Sentence;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Lets the amendments of this party's notices take turns. This class is thread-safe. */
+public final class AmendmentTurns {
+  /**
+   * The maximum number of times that a move is submitted if it is refused as stale, that is, as
+   * based on an outdated copy of the record. Since version 2 of the rules, two attempts are always
+   * enough.
+   */
+  public static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
+
+  /** How long a move waits for the moves of other flights to be checked and recorded. */
+  private static final Duration MOVE_WAIT_MAX = Duration.ofSeconds(30);
+
+  private final ServiceContext context;
+  private final NoticeService noticeService;
+
+  /** The notices for which an amendment is in progress. */
+  private final Set<EntityId> noticesBeingAmended = ConcurrentHashMap.newKeySet();
+
+  private final Lock moveLock = new ReentrantLock(true);
+
+  AmendmentTurns(ServiceContext context, NoticeService noticeService) {
+    this.context = context;
+    this.noticeService = noticeService;
+  }
+
+  /**
+   * Amends one of this party's notices. Only one amendment may be in progress at a time, so that
+   * the volumes of a signed version are not overwritten by another attempt at the same version.
+   */
+  public Reply amendNotice(
+      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> amendment) {
+    Optional<EntityId> found = noticeService.findLiveNotice(idOrReference).map(Notice::entity);
+    if (found.isEmpty()) {
+      return StatementService.refused(Refusals.NOTICE_UNKNOWN, idOrReference);
+    }
+    if (!noticesBeingAmended.add(found.get())) {
+      return amendmentPendingRefusal();
+    }
+    try {
+      // Check the outbox before the state of the line, so that a declaration that is recorded
+      // between the two checks is not missed.
+      if (hasDeclarationInOutbox(found.get())) {
+        return amendmentPendingRefusal();
+      }
+      Optional<Notice> current = context.read(state -> state.notices().findLive(found.get()));
+      if (current.isEmpty()) {
+        return StatementService.refused(Refusals.NOTICE_UNKNOWN, idOrReference);
+      }
+      return current.get().party().equals(context.party())
+          ? NoticeText.refusalIfOutdated(current.get(), expectedVersion)
+              .orElseGet(() -> amendment.apply(current.get()))
+          : StatementService.refused(Refusals.NOT_OWNER, current.get().party());
+    } finally {
+      noticesBeingAmended.remove(found.get());
+    }
+  }
+
+  /**
+   * Amends a notice with a function that first checks the move, and calls it again if the amendment
+   * is refused as stale. Such moves take turns, because two that were checked at the same time
+   * could both take the same free airspace.
+   */
+  public Reply moveNotice(
+      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> move) {
+    if (!awaitTurnToMove()) {
+      return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.move-waits"));
+    }
+    try {
+      for (int attempt = 1; ; attempt++) {
+        Reply reply = amendNotice(idOrReference, expectedVersion, move);
+        if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
+          return reply;
+        }
+      }
+    } finally {
+      moveLock.unlock();
+    }
+  }
+
+  private boolean awaitTurnToMove() {
+    try {
+      Duration wait = context.threads().allowedBlockingTime(MOVE_WAIT_MAX);
+      return moveLock.tryLock(wait.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Returns whether a statement was refused as based on an outdated copy of the record. */
+  public static boolean isRefusedAsStale(Reply reply) {
+    return reply.code().equals(Refusals.STALE.code());
+  }
+
+  private static Reply amendmentPendingRefusal() {
+    return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.amendment-waits"));
+  }
+
+  boolean hasDeclarationInOutbox(EntityId entity) {
+    return context.outbox().waitingStatements().stream()
+        .filter(each -> each.header().kind() == Kind.NOTICE.code())
+        .anyMatch(each ->
+            Body.decode(Kind.NOTICE, each.content())
+                    instanceof Decoded.Value<Body>(NoticeBody.Declare declared)
+                && declared.entity().equals(entity));
+  }
+}
