@@ -26,6 +26,9 @@ public final class Itinerary {
   /** Two legs whose delays differ by less than this meet at a corner, and are not two laps. */
   private static final long LAP_MIN_US = 120_000_000;
 
+  /** The time before the end in which at least one report of a slow radar arrives. */
+  private static final long ARRIVAL_US = 15_000_000;
+
   private static final double BEYOND_LEG_MAX_MM = 500_000;
   private static final long OFF_PATH_MIN_MM = 1_852_000;
   private static final int OFF_TRACK_MAX_MILLIDEGREES = 45_000;
@@ -158,6 +161,13 @@ public final class Itinerary {
   /** Returns when the aircraft is to set out, or empty if the route begins in an area. */
   public Optional<Long> departureUs() {
     return Optional.ofNullable(departureUs);
+  }
+
+  /** Returns whether an aircraft that had some progress at a time was at the end of the route. */
+  public boolean isAtEnd(Progress progress, long atUs) {
+    return !segments.isEmpty()
+        && stays.stream().allMatch(each -> each.leg < segments.getLast().leg)
+        && atUs - progress.delayUs() >= segments.getLast().to.timeUs() - ARRIVAL_US;
   }
 
   /**

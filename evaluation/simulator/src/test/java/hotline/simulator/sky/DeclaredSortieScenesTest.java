@@ -95,17 +95,26 @@ class DeclaredSortieScenesTest extends OwnAircraftScenes {
     assertLandedAt(390, disclosure);
   }
 
-  @ParameterizedTest
-  @CsvSource({"exact, true", "broad, false"})
-  void stayingTooLongSoundsAndIsNotTakenForALateDeparture(String disclosure, boolean returns) {
-    scene.set("disclosure", disclosure);
-    SceneAircraft ours = departing(240, 6_000, 3_000).at(420).turns(3);
-    scene.north.launchesSortie(returns ? PATROL + RETURN : PATROL, ours);
+  @Test
+  void stayingTooLongSoundsAndIsNotTakenForALateDeparture() {
+    scene.north.launchesSortie(PATROL + RETURN, departing(240, 6_000, 3_000).at(420).turns(3));
     assertQuietUntil(600);
     scene.playUntil(800);
 
     scene.mustHaveSounded(630, 800, "OFF_PLAN.*HAWK1");
-    scene.assertListed("LATE").isEmpty();
+    scene.assertListed("LATE").singleElement().matches(each -> each.matches("staying longer"));
+  }
+
+  /** The blocks still protect the aircraft, and the node moves the stay with it. */
+  @Test
+  void broadSortieThatStaysTooLongIsSilentButIsCheckedAgainstKeepOuts() {
+    scene.set("disclosure", "broad");
+    scene.north.launchesSortie(PATROL, departing(240, 6_000, 3_000).at(420).turns(3));
+    assertQuietUntil(800);
+
+    scene.north.closes(SceneArea.circle(3).around(0, 28));
+    assertThat(scene.north.api().keepOuts().keepOutsInEffect().getFirst().flights())
+        .containsExactly("HAWK1");
   }
 
   @Test

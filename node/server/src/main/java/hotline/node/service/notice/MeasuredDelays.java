@@ -188,12 +188,17 @@ final class MeasuredDelays {
             new Position(place.latNanodegrees(), place.lngNanodegrees()),
             direction,
             track.placeUs() + picture.clockOffsetUs());
-    Progress known =
-        earlier != null && earlier.flight.entity().equals(flight.entity())
-            ? earlier.progress
-            : null;
-    return itineraryOf(flight, airspace)
-        .measure(fix, known, terms.separation())
+    Delay known =
+        earlier != null && earlier.flight.entity().equals(flight.entity()) ? earlier : null;
+    Itinerary itinerary = itineraryOf(flight, airspace);
+    // After its route, the aircraft of a broad flight may circle anywhere in its blocks. Passing
+    // the
+    // last leg again must not shift the route, which the aircraft would then seem to leave.
+    if (known != null && airspace.isBroad() && itinerary.isAtEnd(known.progress, known.foundUs)) {
+      return Optional.of(known);
+    }
+    return itinerary
+        .measure(fix, known == null ? null : known.progress, terms.separation())
         .map(progress -> new Delay(flight, airspace.flown(), progress, true, nowUs));
   }
 
