@@ -87,7 +87,7 @@ class CaseworkBrowserTest extends BrowserTest {
     }
     page.locator("#chart[data-shapes='1']").waitFor();
     page.locator(".term-row[open] [name=r-zones-title]").fill("Lake Thun");
-    clickAndAwaitPage(page.locator("button[value=look]"));
+    clickAndAwaitPage(page.getByText("Show what changes"));
     clickAndAwaitPage(page.locator("button[value=propose]"));
     String corner = "[0-9.]+ [NS] [0-9.]+ [EW]";
     assertThat(line.receivedRequests)

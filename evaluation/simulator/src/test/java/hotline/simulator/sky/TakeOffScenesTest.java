@@ -60,7 +60,7 @@ class TakeOffScenesTest extends LateRouteScenes {
         "%s [take off 500 ft, 300 kt, rate 3000 ft/min] to %s [FL150, stay 5 min, 4 NM] to %s [land 500 ft]"
             .formatted(base, orbit, base);
     var route =
-        new NoticeRequest.Route(List.of(legs), null, null, null, at(-1_200).toString(), null, null);
+        new NoticeRequest.Route(List.of(legs), null, null, null, at(-600).toString(), null, null);
     southDeclares(CROSSING.from(200).until(480));
     String flight =
         northDeclares(NoticeRequest.Declare.builder("transit").label("RLF21").route(route));
@@ -87,6 +87,7 @@ class TakeOffScenesTest extends LateRouteScenes {
     scene.playUntil(0);
     String flight = scene.south.api().notices().notices(false).getFirst().entity();
     scene.sky().cutLink("north", "south");
+    scene.sky().cutLink("south", "north");
     scene.playUntil(60);
 
     var _ = scene.sky().submit("south", new NoticeRequest.Ready(flight));
