@@ -89,10 +89,7 @@ class DayBoardBrowserTest {
         desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
         desk.fillField("pasted", sheet()).pressButton(language.text("import.read-text"));
         desk.screenshot("board-sheet-" + code);
-        // The sortie that should have left needs the officer's decision.
-        assertThat(desk.locateAll("input[name=keys]:checked").count())
-            .isGreaterThanOrEqualTo(SORTIES - 1);
-        desk.locateAll("input[name=keys]").first().check();
+        assertThat(desk.locateAll("input[name=keys]:checked").count()).isEqualTo(SORTIES);
         desk.pressButton(language.text("import.declare"));
         TwoPartyLine.awaitJson(
             line.northData,
