@@ -1,7 +1,6 @@
 package hotline.bench.outcome;
 
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -21,29 +20,19 @@ record DayEncounter(
   /** Another aircraft is flown too if it comes this near to one of the pair. */
   private static final Box SURROUNDINGS = new Box(25_000, 5_000);
 
-  /** The largest number of wider passes that are flown for a day. */
-  private static final int WIDER_PASSES_MAX = Days.HOURS;
-
   enum Origin {
     /** A drawn near collision, which the moves may have turned into a wider pass. */
     DRAWN,
     /**
-     * A near collision of two other flights, which would not occur without a move. They may belong
-     * to the same party.
+     * A near collision of two ordinary flights. Either they belong to the same party, or they would
+     * not nearly collide without the line.
      */
-    MOVED,
+    CHANCE,
     /**
-     * A real or predicted loss of separation between two other flights, which advice could make
+     * A real or predicted loss of separation between two ordinary flights, which advice could make
      * worse.
      */
     WIDER
-  }
-
-  /** The angle between the tracks, which is divided at 45° and 135°. */
-  enum Geometry {
-    SAME_DIRECTION,
-    CROSSING,
-    OPPOSITE
   }
 
   /** What the live watch has made of an encounter. */
@@ -56,120 +45,33 @@ record DayEncounter(
   }
 
   /**
+   * A pair that the manoeuvres have brought closer.
+   *
+   * @param isCollision whether a near pass has become a near collision. Otherwise a wider pass has
+   *     come within {@link Box#NEAR_PASS}; advice causes near collisions too rarely to count them
+   *     directly.
+   */
+  record Caused(boolean isBetweenParties, boolean isCollision) {}
+
+  /**
    * The result of flying an encounter.
    *
-   * @param causedCollisions the near collisions that the manoeuvres have made of near passes
-   * @param causedNearPasses the other pairs that they have brought within {@link Box#NEAR_PASS}.
-   *     Advice causes near collisions too rarely to count them directly.
    * @param endsCloser whether the manoeuvres have reduced the least distance by over a quarter, or
    *     by over a tenth of the minima
    */
-  record Result(
-      Ending ending,
-      int causedCollisions,
-      int causedNearPasses,
-      boolean hasManoeuvred,
-      boolean endsCloser) {}
-
-  /** Returns the encounters of a day. */
-  static List<DayEncounter> findAll(
-      List<StudiedFlight> day, double weightOfChance, SplittableRandom random) {
-    List<DayEncounter> found = new ArrayList<>();
-    List<DayEncounter> wider = new ArrayList<>();
-    for (int i = 0; i < day.size(); i++) {
-      StudiedFlight first = day.get(i);
-      for (StudiedFlight second : day.subList(i + 1, day.size())) {
-        if (Math.abs(first.flown().startS - second.flown().startS) > RecordedFlight.DURATION_MAX_S
-            || first.draw().recorded().number() == second.draw().recorded().number()) {
-          continue;
-        }
-        if (first.isNorth() == second.isNorth()) {
-          findCausedByMoves(first, second, weightOfChance, random, found);
-          continue;
-        }
-        long collisionS = first.flown().entryS(second.flown(), Box.NEAR_COLLISION);
-        long atS =
-            collisionS != FlownPath.NEVER ? collisionS : first.flown().closestS(second.flown());
-        if (first.draw().pair() >= 0 && first.draw().pair() == second.draw().pair()) {
-          if (atS != FlownPath.NEVER) {
-            found.add(new DayEncounter(Origin.DRAWN, first, second, atS, 1));
-          }
-          continue;
-        }
-        findCausedByMoves(first, second, weightOfChance, random, found);
-        if (atS != FlownPath.NEVER
-            && collisionS == FlownPath.NEVER
-            && !collideWithoutLine(first, second, 0)) {
-          wider.add(new DayEncounter(Origin.WIDER, first, second, atS, weightOfChance));
-        }
-      }
-    }
-    int step = Math.max(1, Math.ceilDiv(wider.size(), WIDER_PASSES_MAX));
-    for (int i = random.nextInt(step); i < wider.size(); i += step) {
-      DayEncounter each = wider.get(i);
-      found.add(
-          new DayEncounter(Origin.WIDER, each.first, each.second, each.atS, each.weight * step));
-    }
-    return found;
-  }
-
-  /**
-   * Adds the near collision that moves have caused between two flights, if any. These are rare, so
-   * the second flight's take-off is tried at each second of its minute; the plans do not depend on
-   * it. One of the colliding take-offs is kept, and is weighted by their share of the minute.
-   */
-  private static void findCausedByMoves(
-      StudiedFlight first,
-      StudiedFlight second,
-      double weightOfChance,
-      SplittableRandom random,
-      List<DayEncounter> into) {
-    var reach = new Box(61 * FlownPath.SPEED_MAX_MPS, Double.POSITIVE_INFINITY);
-    if ((first.moved().equals(Displacement.NONE) && second.moved().equals(Displacement.NONE))
-        || first.flown().entryS(second.flown(), reach) == FlownPath.NEVER) {
-      return;
-    }
-    List<StudiedFlight> colliding = new ArrayList<>();
-    for (int offsetS = -30; offsetS < 30; offsetS++) {
-      int laterS = offsetS - second.draw().lateSeconds();
-      if (collide(first.flown(), second.flown().delayed(laterS))
-          && !collideWithoutLine(first, second, laterS)) {
-        colliding.add(second.delayed(laterS));
-      }
-    }
-    if (!colliding.isEmpty()) {
-      StudiedFlight chosen = colliding.get(random.nextInt(colliding.size()));
-      long atS = first.flown().entryS(chosen.flown(), Box.NEAR_COLLISION);
-      into.add(
-          new DayEncounter(
-              Origin.MOVED, first, chosen, atS, weightOfChance * colliding.size() / 60));
-    }
-  }
-
-  private static boolean collideWithoutLine(StudiedFlight first, StudiedFlight second, int laterS) {
-    return collide(first.draw().path(), second.draw().path().delayed(laterS));
-  }
-
-  private static boolean collide(FlownPath one, FlownPath other) {
-    return one.entryS(other, Box.NEAR_COLLISION) != FlownPath.NEVER;
-  }
+  record Result(Ending ending, List<Caused> caused, boolean hasManoeuvred, boolean endsCloser) {}
 
   boolean isCollision() {
-    return collide(first.flown(), second.flown());
+    return first.flown().collidesWith(second.flown());
   }
 
-  Geometry geometry() {
-    double degrees =
-        Math.abs(
-            Math.IEEEremainder(
-                first.flown().trackDegreesAt(atS) - second.flown().trackDegreesAt(atS), 360));
-    return degrees < 45
-        ? Geometry.SAME_DIRECTION
-        : degrees < 135 ? Geometry.CROSSING : Geometry.OPPOSITE;
+  boolean isBetweenParties() {
+    return first.isNorth() != second.isNorth();
   }
 
   /** Flies the encounter and its surroundings before both parties' live watch. */
-  Result fly(List<StudiedFlight> day, Premises premises, SplittableRandom random) {
+  Result fly(List<StudiedFlight> day, WatchRoom.Setup setup, SplittableRandom random) {
+    Premises premises = setup.premises();
     long fromS = atS - WATCHED_S;
     long untilS = atS + WATCHED_S;
     List<Aircraft> all = new ArrayList<>();
@@ -183,16 +85,13 @@ record DayEncounter(
         all.add(new Aircraft(each, random.nextDouble() < premises.followedShare()));
       }
     }
-    List<WatchRoom> rooms =
-        List.of(
-            new WatchRoom(true, all, premises, random.split()),
-            new WatchRoom(false, all, premises, random.split()));
+    List<WatchRoom> rooms = WatchRoom.ofBothParties(all, setup, random);
     for (long nowS = fromS; nowS < atS; nowS += Premises.REPORT_INTERVAL_S) {
       for (Aircraft each : all) {
         each.flyUntil(nowS);
       }
+      WatchRoom.updateBoth(rooms, nowS);
       for (WatchRoom room : rooms) {
-        room.update(nowS);
         room.callPilots(nowS);
       }
     }
@@ -202,8 +101,7 @@ record DayEncounter(
     double after = all.get(0).path().leastShare(all.get(1).path(), fromS, untilS);
     return new Result(
         endingOf(all, rooms, untilS),
-        countCaused(all, untilS, /* wereNear= */ true),
-        countCaused(all, untilS, /* wereNear= */ false),
+        findCaused(all, untilS),
         all.stream().limit(2).anyMatch(each -> !each.path().equals(each.sortie.flown())),
         after < 0.75 * before || after < before - 0.1);
   }
@@ -213,28 +111,21 @@ record DayEncounter(
         || second.flown().entryS(third.flown(), SURROUNDINGS, fromS, untilS) != FlownPath.NEVER;
   }
 
-  /**
-   * Counts the pairs that the manoeuvres have brought closer.
-   *
-   * @param wereNear whether to count the near passes that became near collisions, instead of the
-   *     wider passes that became near passes
-   */
-  private static int countCaused(List<Aircraft> all, long untilS, boolean wereNear) {
-    Box box = wereNear ? Box.NEAR_COLLISION : Box.NEAR_PASS;
-    int count = 0;
+  private static List<Caused> findCaused(List<Aircraft> all, long untilS) {
+    List<Caused> caused = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       Aircraft one = all.get(i);
       for (Aircraft other : all.subList(i + 1, all.size())) {
-        if (wereNear
-                == (one.sortie.flown().entryS(other.sortie.flown(), Box.NEAR_PASS)
-                    != FlownPath.NEVER)
-            && !collide(one.sortie.flown(), other.sortie.flown())
+        boolean wasNear =
+            one.sortie.flown().entryS(other.sortie.flown(), Box.NEAR_PASS) != FlownPath.NEVER;
+        Box box = wasNear ? Box.NEAR_COLLISION : Box.NEAR_PASS;
+        if (!one.sortie.flown().collidesWith(other.sortie.flown())
             && one.path().entryS(other.path(), box, 0, untilS) != FlownPath.NEVER) {
-          count++;
+          caused.add(new Caused(one.sortie.isNorth() != other.sortie.isNorth(), wasNear));
         }
       }
     }
-    return count;
+    return caused;
   }
 
   private Ending endingOf(List<Aircraft> all, List<WatchRoom> rooms, long untilS) {

@@ -1,11 +1,15 @@
 package hotline.bench.outcome;
 
 import hotline.bench.outcome.FlownPath.Box;
+import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
+import hotline.flight.FlownFlight;
+import hotline.line.terms.TermsDefaults;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.LongFunction;
 
 /**
  * Draws days of recorded flights at random times. In each hour, one flight of each party is timed
@@ -17,11 +21,14 @@ final class Days {
 
   private static final long TRIALS_MAX = 2_000_000_000;
 
+  /** The number of times that are tried for a flight. If none is free, the last is taken. */
+  private static final int TIMES_TRIED_MAX = 200;
+
   /** Two flights that nearly collide if the second takes off this much later. */
   private record Pair(RecordedFlight north, RecordedFlight south, int laterS) {}
 
   private final List<RecordedFlight> flights;
-  private final long seed;
+  final long seed;
   private final List<Pair> pairs = new ArrayList<>();
 
   /** The probability that two flights of the same hour nearly collide. */
@@ -67,60 +74,90 @@ final class Days {
   }
 
   /**
-   * Returns the weight of an event between two flights that were not timed. A drawn near collision
-   * has the weight 1, and is far more frequent in these days than it would be by chance.
+   * Returns the weight of an event between two ordinary flights. A drawn near collision has the
+   * weight 1, and is far more frequent in these days than it would be by chance.
    */
   double weightOfChance() {
-    return 1 / (collisionsPerHour() - probability);
+    int ordinary = Premises.FLIGHTS_PER_HOUR - 1;
+    return 1 / (ordinary * ordinary * probability);
   }
 
-  /** Returns the flights of a day. Their paths do not depend on the premises. */
-  List<StudiedFlight> draw(int day, Premises premises) {
+  /**
+   * Returns the flights of a day. Each party spaces its flights as they are planned, so their
+   * delays can still bring them together.
+   */
+  List<Draw> draw(int day) {
     var random = new SplittableRandom(seed * 1_000_003 + day);
-    List<StudiedFlight> sorties = new ArrayList<>();
+    var schedule = new Schedule(random);
     for (int hour = 0; hour < HOURS; hour++) {
       Pair pair = pairs.get(day * HOURS + hour);
-      long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
-      sorties.add(sortie(pair.north, true, takeOffS, hour, sorties.size(), premises, random));
-      sorties.add(
-          sortie(
-              pair.south, false, takeOffS + pair.laterS, hour, sorties.size(), premises, random));
+      int number = schedule.draws.size();
+      LongFunction<Draw> north = flight(pair.north, true, hour, number, random);
+      LongFunction<Draw> south = flight(pair.south, false, hour, number + 1, random);
+      schedule.add(hour, atS -> List.of(north.apply(atS), south.apply(atS + pair.laterS)));
     }
     for (int hour = 0; hour < HOURS; hour++) {
-      for (int added = 2; added < 2 * Premises.FLIGHTS_PER_HOUR; ) {
-        long takeOffS = START_S + 3_600L * hour + random.nextInt(3_600);
-        StudiedFlight next =
-            sortie(
-                anyFlight(random), added % 2 == 0, takeOffS, -1, sorties.size(), premises, random);
-        if (sorties.stream()
-            .filter(each -> each.isNorth() == next.isNorth())
-            .allMatch(each -> each.flown().entryS(next.flown(), Box.MINIMA) == FlownPath.NEVER)) {
-          sorties.add(next);
-          added++;
-        }
+      for (int added = 2; added < 2 * Premises.FLIGHTS_PER_HOUR; added++) {
+        LongFunction<Draw> next =
+            flight(anyFlight(random), added % 2 == 0, -1, schedule.draws.size(), random);
+        schedule.add(hour, atS -> List.of(next.apply(atS)));
       }
     }
-    return sorties;
+    return schedule.draws;
   }
 
-  private static StudiedFlight sortie(
-      RecordedFlight flight,
-      boolean isNorth,
-      long takeOffS,
-      int pair,
-      int number,
-      Premises premises,
-      SplittableRandom random) {
-    return new StudiedFlight(
-        new Draw(
-            flight,
-            // The order of two addresses decides which aircraft turns, so it must be random.
-            random.nextInt(0x100, 0xF00) << 12 | number,
-            isNorth,
-            random.nextDouble() < premises.declaredShare(),
-            takeOffS,
-            (int) (random.nextDouble() * (premises.delayMaxMinutes() + 1)),
-            random.nextInt(-30, 30),
-            pair));
+  /** Draws everything about a flight but the time of its take-off. */
+  private static LongFunction<Draw> flight(
+      RecordedFlight recorded, boolean isNorth, int pair, int number, SplittableRandom random) {
+    // The order of two addresses decides which aircraft turns, so it must be random.
+    int address = random.nextInt(0x100, 0xF00) << 12 | number;
+    var conduct =
+        new Conduct(
+            random.nextDouble() < Premises.DECLARED_SHARE,
+            random.nextDouble() < Premises.ACCEPTED_SHARE,
+            random.nextDouble());
+    int lateMinutes = random.nextInt(Premises.DELAY_MAX_MINUTES + 1);
+    int lateSeconds = random.nextInt(-30, 30);
+    return takeOffS ->
+        new Draw(recorded, address, isNorth, conduct, takeOffS, lateMinutes, lateSeconds, pair);
+  }
+
+  /** The flights of a day that have been given their times. */
+  private static final class Schedule {
+    final List<Draw> draws = new ArrayList<>();
+    private final List<FlownFlight> ofNorth = new ArrayList<>();
+    private final List<FlownFlight> ofSouth = new ArrayList<>();
+    private final SplittableRandom random;
+
+    Schedule(SplittableRandom random) {
+      this.random = random;
+    }
+
+    /** Adds flights at a random time at which their plans meet no other plan of their party. */
+    void add(int hour, LongFunction<List<Draw>> flightsAt) {
+      List<Draw> flights;
+      int tries = 0;
+      do {
+        flights = flightsAt.apply(START_S + 3_600L * hour + random.nextInt(3_600));
+      } while (++tries < TIMES_TRIED_MAX && !flights.stream().allMatch(this::isFree));
+      draws.addAll(flights);
+      flights.forEach(each -> plansOfParty(each).add(planOf(each)));
+    }
+
+    private boolean isFree(Draw draw) {
+      return planOf(draw).meetingsWith(plansOfParty(draw), 0).isEmpty();
+    }
+
+    private List<FlownFlight> plansOfParty(Draw draw) {
+      return draw.isNorth() ? ofNorth : ofSouth;
+    }
+
+    private static FlownFlight planOf(Draw draw) {
+      return new FlownFlight(
+          new StudiedFlight(draw).ref().entity(),
+          draw.plannedRouteOf(draw.recorded()).volumes(),
+          FlownFlight.Company.NONE,
+          TermsDefaults.SEPARATION.minimaWith(List.of()));
+    }
   }
 }

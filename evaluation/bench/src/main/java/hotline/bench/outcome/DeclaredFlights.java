@@ -11,6 +11,7 @@ import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.record.merkle.Hash;
 import hotline.record.statement.Mode;
@@ -50,15 +51,20 @@ final class DeclaredFlights implements CorridorSource {
   }
 
   private final List<Flight> flights = new ArrayList<>();
+  private final String party;
+  private final Terms terms;
   private List<Flight> active = List.of();
+  private List<DeclaredArea> ownAreas = List.of();
 
-  DeclaredFlights(boolean isNorth, List<StudiedFlight> sorties) {
+  DeclaredFlights(String party, List<StudiedFlight> sorties, Terms terms) {
+    this.party = party;
+    this.terms = terms;
     for (StudiedFlight each : sorties.stream().filter(StudiedFlight::isDeclared).toList()) {
       Extents extents = Extents.enclosing(each.airspace().declared(), TermsDefaults.GRANULARITY);
       var notice =
           new Notice(
               each.ref().entity(),
-              each.isNorth() ? "north" : "south",
+              each.party(),
               1,
               NoticeState.ACTIVATED,
               Mode.LIVE,
@@ -76,7 +82,7 @@ final class DeclaredFlights implements CorridorSource {
       flights.add(
           new Flight(
               each,
-              each.isNorth() == isNorth,
+              each.party().equals(party),
               extents,
               OwnNotice.of(notice, aircraft, each.airspace(), List.of(), BUFFER_US)));
     }
@@ -87,8 +93,8 @@ final class DeclaredFlights implements CorridorSource {
     return new DeclaredPlans(
         active.stream().filter(Flight::isOwn).map(Flight::plan).toList(),
         List.of(),
-        Optional.empty(),
-        "");
+        Optional.of(terms),
+        party);
   }
 
   /** Marks the strangers that are in the other party's extents. */
@@ -124,6 +130,7 @@ final class DeclaredFlights implements CorridorSource {
               notice.entity().hex(), true, each.volumes(), List.of(), each.tracks(), true);
       areas.add(new DeclaredArea(notice, titleOf(notice), area));
     }
+    ownAreas = List.copyOf(areas);
     for (Notice notice :
         active.stream().filter(each -> !each.isOwn).map(each -> each.plan.notice()).toList()) {
       var area =
@@ -133,6 +140,11 @@ final class DeclaredFlights implements CorridorSource {
     }
     var noLines = new AgreedLineAreas.Watch("", List.of(), DeclaredFlights::titleOf, _ -> false);
     var _ = net.areaCheck().update(net.picture(), own, areas, noLines, this, MARGIN_FT, false);
+  }
+
+  /** Returns the areas of this party's flights, as of the last {@link #checkAreas}. */
+  List<DeclaredArea> ownAreas() {
+    return ownAreas;
   }
 
   private static AreaTitle titleOf(Notice notice) {

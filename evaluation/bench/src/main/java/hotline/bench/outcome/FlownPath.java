@@ -1,6 +1,7 @@
 package hotline.bench.outcome;
 
 import hotline.airspace.Position;
+import java.util.Arrays;
 
 /**
  * Where an aircraft truly is in each second of its flight. The geometry uses nothing of the
@@ -35,17 +36,27 @@ final class FlownPath {
   private final double[] lng;
   private final double[] feet;
   private final double metresPerDegreeEast;
+  private final double lowestFt;
+  private final double highestFt;
 
   FlownPath(long startS, double[] lat, double[] lng, double[] feet) {
-    this(startS, lat, lng, feet, METRES_PER_DEGREE * Math.cos(Math.toRadians(lat[lat.length / 2])));
-  }
-
-  private FlownPath(long startS, double[] lat, double[] lng, double[] feet, double scale) {
     this.startS = startS;
     this.lat = lat;
     this.lng = lng;
     this.feet = feet;
-    metresPerDegreeEast = scale;
+    metresPerDegreeEast = metresPerDegreeEastAt(lat.length / 2);
+    lowestFt = Arrays.stream(feet).min().orElseThrow();
+    highestFt = Arrays.stream(feet).max().orElseThrow();
+  }
+
+  private FlownPath(long startS, FlownPath other) {
+    this.startS = startS;
+    lat = other.lat;
+    lng = other.lng;
+    feet = other.feet;
+    metresPerDegreeEast = other.metresPerDegreeEast;
+    lowestFt = other.lowestFt;
+    highestFt = other.highestFt;
   }
 
   long endS() {
@@ -65,6 +76,15 @@ final class FlownPath {
 
   double feetAt(long atS) {
     return feet[(int) (atS - startS)];
+  }
+
+  boolean hasHeightsOf(FlownPath other) {
+    return Arrays.equals(feet, other.feet);
+  }
+
+  /** Returns whether the height has changed by less than 200 ft in the last half minute. */
+  boolean isLevelAt(long atS) {
+    return Math.abs(feetAt(atS) - feetAt(atS - 30)) < 200;
   }
 
   double speedMpsAt(long atS) {
@@ -90,7 +110,7 @@ final class FlownPath {
   }
 
   FlownPath delayed(long byS) {
-    return new FlownPath(startS + byS, lat, lng, feet, metresPerDegreeEast);
+    return new FlownPath(startS + byS, this);
   }
 
   /** Returns this path at another level, which is reached at once if the change precedes it. */
@@ -105,6 +125,19 @@ final class FlownPath {
 
   private static double climbedFt(long seconds) {
     return Math.max(0, seconds) * Premises.CLIMB_FT_PER_S;
+  }
+
+  /**
+   * Returns the path on which the pilot aims for another height in each second. The pilot catches
+   * up at the usual rate, or at one and a half times the recorded rate if that is faster.
+   */
+  FlownPath following(double[] targetsFt) {
+    double[] next = targetsFt.clone();
+    for (int i = 1; i < next.length; i++) {
+      double rate = Math.max(Premises.CLIMB_FT_PER_S, 1.5 * Math.abs(feet[i] - feet[i - 1]));
+      next[i] = Math.clamp(targetsFt[i], next[i - 1] - rate, next[i - 1] + rate);
+    }
+    return new FlownPath(startS, lat, lng, next);
   }
 
   /** Returns the path on which the aircraft flies to a level, and stays there. */
@@ -137,6 +170,37 @@ final class FlownPath {
     return next;
   }
 
+  boolean collidesWith(FlownPath other) {
+    return entryS(other, Box.NEAR_COLLISION) != NEVER;
+  }
+
+  /** Returns false only if no shift of the other path by up to {@code shiftS} nearly collides. */
+  boolean mayCollide(FlownPath other, int shiftS) {
+    double reachM = Box.NEAR_COLLISION.metres + (shiftS + 2) * SPEED_MAX_MPS;
+    long endS =
+        staysAboveOrBelow(other, Box.NEAR_COLLISION) ? 0 : Math.min(endS(), other.endS() + shiftS);
+    long atS = Math.max(startS, other.startS - shiftS) + Premises.RUN_UP_S;
+    while (atS < endS) {
+      int j = Math.clamp(atS - other.startS, 0, other.lat.length - 1);
+      double clearM = metresTo(other, (int) (atS - startS), j) - reachM;
+      if (clearM <= 0) {
+        return true;
+      }
+      atS += Math.max(1, (long) (clearM / (2 * SPEED_MAX_MPS)));
+    }
+    return false;
+  }
+
+  private boolean staysAboveOrBelow(FlownPath other, Box box) {
+    return Math.max(lowestFt - other.highestFt, other.lowestFt - highestFt) >= box.feet;
+  }
+
+  private double metresTo(FlownPath other, int i, int j) {
+    double east = (lng[i] - other.lng[j]) * metresPerDegreeEast;
+    double north = (lat[i] - other.lat[j]) * METRES_PER_DEGREE;
+    return Math.sqrt(east * east + north * north);
+  }
+
   /** Returns the first second after the run-up in which the aircraft are within a box. */
   long entryS(FlownPath other, Box box) {
     return entryS(other, box, 0, NEVER);
@@ -144,15 +208,15 @@ final class FlownPath {
 
   /** Returns the first second of a period in which the aircraft are within a box. */
   long entryS(FlownPath other, Box box, long fromS, long untilS) {
+    if (staysAboveOrBelow(other, box)) {
+      return NEVER;
+    }
     long endS = Math.min(untilS, Math.min(endS(), other.endS()));
     long atS = Math.max(fromS, Math.max(startS, other.startS) + Premises.RUN_UP_S);
     while (atS < endS) {
       int i = (int) (atS - startS);
       int j = (int) (atS - other.startS);
-      double east = (lng[i] - other.lng[j]) * metresPerDegreeEast;
-      double north = (lat[i] - other.lat[j]) * METRES_PER_DEGREE;
-      long clearS =
-          (long) ((Math.sqrt(east * east + north * north) - box.metres) / (2 * SPEED_MAX_MPS));
+      long clearS = (long) ((metresTo(other, i, j) - box.metres) / (2 * SPEED_MAX_MPS));
       if (clearS <= 0 && isWithinDuringSecond(other, i, j, box)) {
         return atS;
       }

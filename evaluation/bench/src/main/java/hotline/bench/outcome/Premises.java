@@ -1,71 +1,56 @@
 package hotline.bench.outcome;
 
-import java.util.List;
-
 /**
  * What the study assumes about flights, sensors and people. The nodes use the default terms and
  * settings, and know no terrain. No controller separates the parties, and no aircraft has TCAS.
  * Each room knows all its aircraft from its standing list, even if their flights are undeclared.
  *
- * @param declaredShare the share of each party's flights that it declares
- * @param delayMaxMinutes a take-off is late by a whole number of minutes up to this one, and by up
- *     to half a minute more or less
  * @param toPilotS the time from a phrase on the screen to the start of the manoeuvre
  * @param followedShare the share of aircraft whose officer passes advice on and whose pilot flies
- *     it, and likewise for the offer for a late flight and for a move in flight
- * @param soundsAll whether the nodes are set to sound for every alert
+ *     it
  */
-record Premises(
-    String name,
-    double declaredShare,
-    int delayMaxMinutes,
-    int toPilotS,
-    double followedShare,
-    boolean soundsAll) {
-  Premises(
-      String name, double declaredShare, int delayMaxMinutes, int toPilotS, double followedShare) {
-    this(name, declaredShare, delayMaxMinutes, toPilotS, followedShare, false);
-  }
+record Premises(int toPilotS, double followedShare) {
+  static final Premises BASE = new Premises(60, 0.9);
 
-  static final Premises BASE = new Premises("base case", 0.9, 10, 60, 0.9);
+  /** The share of each party's flights that it declares. */
+  static final double DECLARED_SHARE = 0.9;
 
-  /** The cases that differ from the base case in one value, and the remedy for a slow chain. */
-  static final List<Premises> VARIATIONS =
-      List.of(
-          new Premises("70 % declared", 0.7, 10, 60, 0.9),
-          new Premises("100 % declared", 1, 10, 60, 0.9),
-          new Premises("no delay", 0.9, 0, 60, 0.9),
-          new Premises("delays up to 20 min", 0.9, 20, 60, 0.9),
-          new Premises("35 s to the pilot", 0.9, 10, 35, 0.9),
-          new Premises("90 s to the pilot", 0.9, 10, 90, 0.9),
-          new Premises("90 s to the pilot, and every alert sounds", 0.9, 10, 90, 0.9, true),
-          // Pilots follow this share of TCAS advisories to climb or descend (Aerospace 10(11),
-          // 952).
-          new Premises("62 % followed", 0.9, 10, 60, 0.62));
+  /** The share of the flights whose officer accepts the node's answers during the day. */
+  static final double ACCEPTED_SHARE = 0.9;
+
+  /**
+   * A flight is ready late by a whole number of minutes up to this one. It takes off up to half a
+   * minute before or after the time that its officer knows.
+   */
+  static final int DELAY_MAX_MINUTES = 10;
 
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
   static final int AMENDING_S = 30;
 
-  /**
-   * The number of each party's flights. They are drawn so that they keep the minima among
-   * themselves.
-   */
+  /** The number of each party's flights. It times them so that their plans do not conflict. */
   static final int FLIGHTS_PER_HOUR = 10;
 
   /** Below this pressure altitude, a recorded flight belongs to an airfield and is not flown. */
   static final int LOWEST_FT = 2_000;
 
+  /** A flight that begins or ends below this level is a departure or an approach. */
+  static final int TERMINAL_FT = 10_000;
+
   /** A pass counts only after both flights have lasted this long, as recordings begin in flight. */
   static final int RUN_UP_S = 180;
 
-  // A flight is declared with one speed, and with at most this many points, each at a whole level.
+  // A flight is declared as a sortie with at most this many points. Each leg has a whole level and
+  // a rounded speed, and the slowest rate of climb and descent is the product's default.
   static final int PLAN_POINTS_MAX = 5;
   static final int PLAN_LEVEL_STEP_FT = 1_000;
   static final int PLAN_SPEED_STEP_KNOTS = 10;
+  static final int PLAN_FEET_PER_MINUTE = 1_000;
 
-  // Each party's own feed shows all aircraft with their addresses, so no position is shared. A
-  // feed has a constant error for each aircraft, and a further one in each report. The errors are
-  // standard deviations.
+  /** The time between two shared positions of an aircraft. */
+  static final int SHARING_INTERVAL_S = 4;
+
+  // A feed shows aircraft with their addresses. It has a constant error for each aircraft, and a
+  // further one in each report. The errors are standard deviations.
   static final int REPORT_INTERVAL_S = 2;
   static final double POSITION_BIAS_M = 90;
   static final double POSITION_NOISE_M = 15;

@@ -1,13 +1,7 @@
 package hotline.bench.outcome;
 
-import hotline.airspace.Datum;
-import hotline.airspace.FlightPath;
-import hotline.airspace.PathPoint;
-import hotline.airspace.Position;
 import hotline.bench.CompressedTables;
-import hotline.line.commitment.ExactVolume;
-import hotline.line.planning.FlightPathConverter;
-import hotline.line.terms.TermsDefaults;
+import hotline.flight.FlownRoute;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
@@ -15,30 +9,30 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
 /**
  * A recorded flight whose times are counted from its first position.
  *
- * @param route the volumes that an officer would declare for it; see {@link #plan}
+ * @param route what an officer would declare for it; see {@link SortiePlan}
  */
-record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
+record RecordedFlight(int number, FlownPath path, FlownRoute route) {
   static final int DURATION_MAX_S = 1_800;
-
-  /** The time at which each route begins. A volume cannot begin before 1970. */
-  static final long ROUTE_START_S = 3_600;
 
   private static final int DURATION_MIN_S = 2 * Premises.RUN_UP_S;
   private static final long GAP_MAX_US = 20_000_000;
   private static final double CLIMB_MAX_FT_PER_S = 150;
   private static final int SMOOTHING_S = 4;
-  private static final double MPS_PER_KNOT = 1_852 / 3_600.0;
 
-  /** An officer adds a point where the flight is this far from the line between two others. */
-  private static final FlownPath.Box PLAN_TOLERANCE = new FlownPath.Box(1_852, 1_000);
+  RecordedFlight(int number, FlownPath path) {
+    this(number, path, SortiePlan.of(path));
+  }
+
+  /** Returns whether the flight's level is locked, because it comes from or goes to an airfield. */
+  boolean isApproachOrDeparture() {
+    return Math.min(path.feetAt(0), path.feetAt(path.endS())) < Premises.TERMINAL_FT;
+  }
 
   /** Reads the unbroken flights of a compressed table. */
   static List<RecordedFlight> read(Path file) throws IOException {
@@ -50,7 +44,7 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
           FlownPath path = smoothed(new RecordedTrack("", "", piece));
           if (LongStream.range(0, path.endS())
               .allMatch(each -> path.speedMpsAt(each) < FlownPath.SPEED_MAX_MPS)) {
-            flights.add(new RecordedFlight(flights.size(), path, toVolumes(plan(path))));
+            flights.add(new RecordedFlight(flights.size(), path));
           }
         }
       }
@@ -104,73 +98,5 @@ record RecordedFlight(int number, FlownPath path, List<ExactVolume> route) {
               .orElseThrow();
     }
     return averages;
-  }
-
-  /** Returns the flight as an officer would plan it: a few points with levels, and one speed. */
-  private static FlightPath plan(FlownPath path) {
-    NavigableSet<Long> corners = new TreeSet<>(List.of(0L, path.endS()));
-    while (corners.size() < Premises.PLAN_POINTS_MAX) {
-      long worstS = 0;
-      double worst = 1;
-      for (long atS = 5; atS < path.endS(); atS += 10) {
-        double deviation =
-            deviation(path, corners.headSet(atS).last(), corners.tailSet(atS).first(), atS);
-        if (deviation > worst) {
-          worst = deviation;
-          worstS = atS;
-        }
-      }
-      if (!corners.add(worstS)) {
-        break;
-      }
-    }
-    double stepMps = Premises.PLAN_SPEED_STEP_KNOTS * MPS_PER_KNOT;
-    double meanMps =
-        LongStream.range(0, path.endS()).mapToDouble(path::speedMpsAt).average().orElseThrow();
-    double speedMps = stepMps * Math.max(1, Math.round(meanMps / stepMps));
-    List<PathPoint> points = new ArrayList<>();
-    for (long corner : corners) {
-      Position position = path.positionAt(corner, 0, 0);
-      long timeS =
-          points.isEmpty()
-              ? ROUTE_START_S
-              : points.getLast().timeUs() / 1_000_000
-                  + (long)
-                      Math.ceil(metres(points.getLast().position(), position) / speedMps + 0.01);
-      long step = Premises.PLAN_LEVEL_STEP_FT;
-      points.add(
-          new PathPoint(
-              timeS * 1_000_000, position, step * Math.round(path.feetAt(corner) / step)));
-    }
-    return new FlightPath(points, Datum.STANDARD_PRESSURE);
-  }
-
-  /** Returns how far a point is from the leg between two others, in units of the tolerance. */
-  private static double deviation(FlownPath path, long fromS, long toS, long atS) {
-    Position from = path.positionAt(fromS, 0, 0);
-    Position to = path.positionAt(toS, 0, 0);
-    Position at = path.positionAt(atS, 0, 0);
-    double leg = Math.max(1, metres(from, to));
-    double before = metres(from, at);
-    double after = metres(at, to);
-    double along = Math.clamp((before * before - after * after + leg * leg) / (2 * leg), 0, leg);
-    double aside = along == leg ? after : Math.sqrt(Math.max(0, before * before - along * along));
-    double legFt = path.feetAt(fromS) + (path.feetAt(toS) - path.feetAt(fromS)) * along / leg;
-    return Math.max(
-        aside / PLAN_TOLERANCE.metres(),
-        Math.abs(path.feetAt(atS) - legFt) / PLAN_TOLERANCE.feet());
-  }
-
-  private static double metres(Position from, Position to) {
-    return from.distanceMm(to) / 1e3;
-  }
-
-  private static List<ExactVolume> toVolumes(FlightPath plan) {
-    return switch (FlightPathConverter.toVolumes(
-        plan, TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS)) {
-      case FlightPathConverter.Result.Volumes(List<ExactVolume> volumes) -> volumes;
-      case FlightPathConverter.Result.Refused refused ->
-          throw new IllegalArgumentException(refused.sentence());
-    };
   }
 }

@@ -1,10 +1,9 @@
 package hotline.bench.outcome;
 
 import hotline.flight.FlightAirspace;
-import hotline.flight.GridBlocks;
+import hotline.flight.FlownRoute;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -14,9 +13,11 @@ import java.util.HexFormat;
  *
  * @param flown how it will be flown without advice
  * @param airspace what is declared for it; {@link FlightAirspace#UNKNOWN} if nothing is
- * @param moved the sum of the planner's moves
+ * @param moved the sum of the moves that count towards the terms' limits
+ * @param waitedS how long it has waited for its take-off after it was ready
  */
-record StudiedFlight(Draw draw, FlownPath flown, FlightAirspace airspace, Displacement moved) {
+record StudiedFlight(
+    Draw draw, FlownPath flown, FlightAirspace airspace, Displacement moved, long waitedS) {
   /**
    * What has been drawn for a flight, which is the same in every arm.
    *
@@ -29,7 +30,7 @@ record StudiedFlight(Draw draw, FlownPath flown, FlightAirspace airspace, Displa
       RecordedFlight recorded,
       int address,
       boolean isNorth,
-      boolean isDeclared,
+      Conduct conduct,
       long takeOffS,
       int lateMinutes,
       int lateSeconds,
@@ -39,38 +40,91 @@ record StudiedFlight(Draw draw, FlownPath flown, FlightAirspace airspace, Displa
       return recorded.path().delayed(takeOffS);
     }
 
-    long plannedS() {
-      return takeOffS - 60L * lateMinutes - lateSeconds;
+    int lateS() {
+      return 60 * lateMinutes + lateSeconds;
+    }
+
+    /** Returns the route of this flight, or of a variant of it, at the planned time. */
+    FlownRoute plannedRouteOf(RecordedFlight variant) {
+      return variant
+          .route()
+          .shifted((takeOffS - lateS() - SortiePlan.START_S) * 1_000_000)
+          .orElseThrow();
+    }
+
+    /** Returns whether the flight has not been timed for a near collision. */
+    boolean isOrdinary() {
+      return pair < 0;
     }
   }
 
+  /**
+   * How the people who handle a flight behave.
+   *
+   * @param acceptsAnswers whether its officer accepts the answers of <em>Ready</em>, the offer for
+   *     a late flight, and the moves after the day has begun. One draw decides all of them.
+   * @param levelLot a number from 0 to 1. The flight keeps its party's levels if the share of such
+   *     flights exceeds it.
+   */
+  record Conduct(boolean isDeclared, boolean acceptsAnswers, double levelLot) {}
+
   StudiedFlight(Draw draw) {
-    this(draw, draw.path(), FlightAirspace.UNKNOWN, Displacement.NONE);
+    this(draw, draw.path(), FlightAirspace.UNKNOWN, Displacement.NONE, 0);
   }
 
   StudiedFlight with(FlightAirspace next) {
-    return new StudiedFlight(draw, flown, next, moved);
+    return new StudiedFlight(draw, flown, next, moved, waitedS);
+  }
+
+  StudiedFlight along(FlownPath next) {
+    return new StudiedFlight(draw, next, airspace, moved, waitedS);
   }
 
   StudiedFlight delayed(long byS) {
-    return new StudiedFlight(draw, flown.delayed(byS), airspace, moved);
+    return along(flown.delayed(byS));
+  }
+
+  StudiedFlight waiting(long forS) {
+    return new StudiedFlight(draw, flown.delayed(forS), airspace, moved, waitedS + forS);
+  }
+
+  /** Returns the flight after a move. An airborne pilot begins it at the given time. */
+  StudiedFlight after(Displacement move, FlightAirspace next, long fromS) {
+    return new StudiedFlight(
+        draw,
+        flown.delayed(move.us() / 1_000_000).raised((double) move.feet(), fromS),
+        next,
+        moved.plus(move),
+        waitedS);
   }
 
   boolean isDeclared() {
     return !airspace.declared().isEmpty();
   }
 
-  /** Returns whether the flight takes off over a minute from the time of its declared route. */
-  boolean isLate() {
-    return Math.abs(
-            flown.startS
-                - GridBlocks.spanOf(airspace.flown().volumes()).startUs() / 1_000_000
-                - TermsDefaults.SEPARATION.bufferTimeUs() / 1_000_000)
-        > 60;
+  boolean acceptsAnswers() {
+    return draw.conduct().acceptsAnswers();
+  }
+
+  /** Returns the time of the take-off without the seconds, on which no plan may depend. */
+  long readyS() {
+    return flown.startS - draw.lateSeconds();
+  }
+
+  boolean changesLevel() {
+    return !flown.hasHeightsOf(draw.recorded().path());
+  }
+
+  boolean changesTime() {
+    return flown.startS != draw.takeOffS();
   }
 
   boolean isNorth() {
     return draw.isNorth();
+  }
+
+  String party() {
+    return isNorth() ? "north" : "south";
   }
 
   String address() {

@@ -3,7 +3,10 @@ package hotline.bench.outcome;
 import hotline.airspace.Position;
 import hotline.api.view.traffic.PilotCall;
 import hotline.atlas.WorldGazetteer;
+import hotline.line.terms.Terms;
 import hotline.node.service.traffic.PilotCalls;
+import hotline.positions.ReportWatch;
+import hotline.positions.ReportedTracks;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerKind;
@@ -16,6 +19,7 @@ import hotline.traffic.track.FeedOutages;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.AircraftAdvice;
 import hotline.traffic.watch.AvoidingAction;
+import hotline.traffic.watch.Scene;
 import hotline.traffic.watch.Surroundings;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One party's feed and safety net, and an officer who passes on each new phrase of a card that has
@@ -38,10 +43,14 @@ final class WatchRoom {
   /** How long an aircraft stays on the standing list after its recording has ended. */
   private static final int LISTED_AFTER_S = 120;
 
+  /** What the rooms of an arm see, under which terms they work, and how fast they are. */
+  record Setup(Arm.Watch watch, Terms terms, Premises premises) {}
+
   private record Bias(double eastM, double northM, double feet) {}
 
   private final SafetyNet net = new SafetyNet(() -> {}, WorldGazetteer::airportElevationFtNear);
-  private final List<Aircraft> all;
+  private final List<Aircraft> seen;
+  private final @Nullable SharedPositions shared;
   private final Map<String, Aircraft> ours = new HashMap<>();
   private final DeclaredFlights declarations;
   private final Premises premises;
@@ -51,19 +60,41 @@ final class WatchRoom {
   private final Set<String> sounds = new HashSet<>();
   private final Set<Set<String>> soundedPairs = new HashSet<>();
 
-  WatchRoom(boolean isNorth, List<Aircraft> all, Premises premises, SplittableRandom random) {
-    this.all = all;
-    this.premises = premises;
+  private WatchRoom(
+      String party, String otherParty, List<Aircraft> all, Setup setup, SplittableRandom random) {
     this.random = random;
-    all.stream()
-        .filter(each -> each.sortie.isNorth() == isNorth)
-        .forEach(each -> ours.put(each.sortie.address(), each));
-    declarations = new DeclaredFlights(isNorth, all.stream().map(each -> each.sortie).toList());
+    premises = setup.premises();
+    List<Aircraft> own = all.stream().filter(each -> each.sortie.party().equals(party)).toList();
+    own.forEach(each -> ours.put(each.sortie.address(), each));
+    seen = setup.watch() == Arm.Watch.ALL_AIRCRAFT ? all : own;
+    shared =
+        setup.watch() == Arm.Watch.SHARED
+            ? new SharedPositions(net, otherParty, party, setup.terms())
+            : null;
+    declarations =
+        new DeclaredFlights(party, all.stream().map(each -> each.sortie).toList(), setup.terms());
   }
 
-  /** Hears one report of each aircraft, and checks the pairs. */
-  void update(long nowS) {
-    for (Aircraft each : all) {
+  static List<WatchRoom> ofBothParties(List<Aircraft> all, Setup setup, SplittableRandom random) {
+    return List.of(
+        new WatchRoom("north", "south", all, setup, random.split()),
+        new WatchRoom("south", "north", all, setup, random.split()));
+  }
+
+  /** Updates the rooms of both parties, and passes any shared positions between them. */
+  static void updateBoth(List<WatchRoom> rooms, long nowS) {
+    rooms.forEach(each -> each.update(nowS));
+    for (int i = 0; i < 2; i++) {
+      WatchRoom room = rooms.get(i);
+      if (room.shared != null) {
+        room.shared.update(rooms.get(1 - i).net.picture(), room.declarations.ownAreas());
+      }
+    }
+  }
+
+  /** Hears one report of each aircraft that the feed shows, and checks the pairs. */
+  private void update(long nowS) {
+    for (Aircraft each : seen) {
       if (each.path().isFlying(nowS)) {
         net.tracks().hear("feed", reportOf(each, nowS));
       }
@@ -99,7 +130,7 @@ final class WatchRoom {
             .map(each -> each.sortie.address())
             .sorted()
             .toList(),
-        premises.soundsAll());
+        usual.soundsAll());
   }
 
   private TargetReport reportOf(Aircraft aircraft, long nowS) {
@@ -135,41 +166,78 @@ final class WatchRoom {
   void callPilots(long nowS) {
     TrafficPicture picture = net.picture();
     for (Danger alert : net.alerts().list()) {
-      if (!alert.isOpen()
-          || alert.facts().isQuiet()
-          || alert.trackIds().noneMatch(ours::containsKey)) {
-        continue;
-      }
-      boolean isNew = soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
-      if (alert.situation().closestApproachUs() == null
-          || (!isNew && nowS % READING_INTERVAL_S >= Premises.REPORT_INTERVAL_S)) {
-        continue;
-      }
-      for (AircraftAdvice advice :
-          net.advisor().adviceFor(alert, picture.scene(), picture.nowUs())) {
-        Aircraft aircraft = ours.get(advice.aircraft());
-        if (aircraft != null
-            && picture.scene().mayBeAdvised(advice.aircraft())
-            && !Objects.equals(advice.action(), passedOn.get(advice.aircraft()))) {
-          Track track = picture.find(alert.trackIds()).get(advice.aircraft());
-          PilotCall call =
-              PilotCalls.of(advice, Surroundings.UNKNOWN, picture.scene(), track, null);
-          long arrivesS = nowS + premises.toPilotS();
-          if (call != null
-              && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
-                  >= premises.toPilotS()) {
-            passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
-            aircraft.call(call.manoeuvre().toString(), arrivesS);
-          } else if (passedOn.remove(advice.aircraft()) != null) {
-            aircraft.call(Aircraft.CANCEL, arrivesS);
+      if (isRead(alert, nowS)) {
+        for (AircraftAdvice advice :
+            net.advisor().adviceFor(alert, picture.scene(), picture.nowUs())) {
+          if (picture.scene().mayBeAdvised(advice.aircraft())) {
+            passOn(alert, advice, picture.scene(), null, nowS);
           }
         }
       }
     }
+    if (shared != null) {
+      callPilotsForReports(shared, nowS);
+    }
   }
 
+  private void callPilotsForReports(SharedPositions positions, long nowS) {
+    for (Danger alert : positions.check.alerts().list()) {
+      AircraftAdvice advice =
+          isRead(alert, nowS) ? positions.check.adviceFor(alert).orElse(null) : null;
+      if (advice != null
+          && !positions.contested().contains(advice.aircraft())
+          && net.picture().scene().mayBeAdvised(advice.aircraft())) {
+        Track reported =
+            positions
+                .check
+                .tracks()
+                .tracksAt(nowS * 1_000_000)
+                .get(ReportedTracks.flightOf(ReportWatch.reportedIdOf(alert.situation())));
+        passOn(alert, advice, positions.check.pairWatch().scene(), reported, nowS);
+      }
+    }
+  }
+
+  /** Returns whether the officer reads the card of an alert now, and notes that it has sounded. */
+  private boolean isRead(Danger alert, long nowS) {
+    if (!alert.isOpen()
+        || alert.facts().isQuiet()
+        || alert.trackIds().noneMatch(ours::containsKey)) {
+      return false;
+    }
+    boolean isNew = soundedPairs.add(Set.copyOf(alert.trackIds().toList()));
+    return alert.situation().closestApproachUs() != null
+        && (isNew || nowS % READING_INTERVAL_S < Premises.REPORT_INTERVAL_S);
+  }
+
+  private void passOn(
+      Danger alert, AircraftAdvice advice, Scene scene, @Nullable Track reported, long nowS) {
+    Aircraft aircraft = ours.get(advice.aircraft());
+    if (aircraft == null || Objects.equals(advice.action(), passedOn.get(advice.aircraft()))) {
+      return;
+    }
+    Track track = net.picture().find(alert.trackIds()).get(advice.aircraft());
+    PilotCall call = PilotCalls.of(advice, Surroundings.UNKNOWN, scene, track, reported);
+    long arrivesS = nowS + premises.toPilotS();
+    if (call != null
+        && Objects.requireNonNullElse(call.holdsForSeconds(), Integer.MAX_VALUE)
+            >= premises.toPilotS()) {
+      passedOn.put(advice.aircraft(), Objects.requireNonNull(advice.action()));
+      aircraft.call(call.manoeuvre().toString(), arrivesS);
+    } else if (passedOn.remove(advice.aircraft()) != null) {
+      aircraft.call(Aircraft.CANCEL, arrivesS);
+    }
+  }
+
+  /** Returns whether an alert has sounded for two aircraft, of which one may be reported. */
   boolean hasSoundedFor(StudiedFlight one, StudiedFlight other) {
-    return soundedPairs.contains(Set.of(one.address(), other.address()));
+    return soundedPairs.contains(Set.of(one.address(), other.address()))
+        || soundedPairs.contains(Set.of(one.address(), reportedIdOf(other)))
+        || soundedPairs.contains(Set.of(reportedIdOf(one), other.address()));
+  }
+
+  private static String reportedIdOf(StudiedFlight flight) {
+    return ReportedTracks.trackId(flight.party(), flight.ref().entity());
   }
 
   /**

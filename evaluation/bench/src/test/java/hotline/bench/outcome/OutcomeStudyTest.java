@@ -5,24 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.bench.outcome.ArmTally.Sum;
 import hotline.testkit.GateTest;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Flies one day of the study, with 25 drawn near collisions, on the demo's recording. */
 @GateTest
 class OutcomeStudyTest {
-  private static final long SEED = 1;
-
-  /** The base case under another name, for which no sounds are counted. */
-  private static final Premises PREMISES =
-      new Premises(
-          "test",
-          Premises.BASE.declaredShare(),
-          Premises.BASE.delayMaxMinutes(),
-          Premises.BASE.toPilotS(),
-          Premises.BASE.followedShare());
+  /** The sounds are not counted on this day. */
+  private static final int DAY = 1;
 
   /**
    * Only the drawn near collisions are counted. At the rates in the manual, a day exceeds each
@@ -30,20 +21,23 @@ class OutcomeStudyTest {
    */
   @Test
   void lineAndWatchPreventNearCollisions() throws IOException {
-    Path recording =
-        Path.of("../demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
-    var days = new Days(RecordedFlight.read(recording), 1, SEED);
-    Map<Arm, ArmTally> tallies = new OutcomeStudy(days, PREMISES, SEED).measure(1);
+    Map<Arm, Integer> limits =
+        Map.of(Arm.EXACT_READY, 11, Arm.LEVELS, 2, Arm.WATCH, 2, Arm.SHARED_WATCH, 3);
+    List<RecordedFlight> flights = RecordedFlight.read(StraightFlights.SWISS_HOURS);
+    OutcomeStudy.Day day =
+        OutcomeStudy.measure(
+            new Days(flights, DAY + 1, 1),
+            DAY,
+            new DividedLevels(flights),
+            List.of(Arm.NO_LINE, Arm.EXACT_READY, Arm.LEVELS, Arm.WATCH, Arm.SHARED_WATCH));
 
-    assertThat(remaining(tallies, Arm.NO_LINE)).isEqualTo(Days.HOURS);
-    assertThat(remaining(tallies, Arm.EXACT)).isLessThanOrEqualTo(11);
-    assertThat(remaining(tallies, Arm.BROAD)).isLessThanOrEqualTo(5);
-    assertThat(remaining(tallies, Arm.WATCH)).isLessThanOrEqualTo(2);
-    assertThat(remaining(tallies, Arm.EXACT_AND_WATCH)).isLessThanOrEqualTo(1);
-    assertThat(remaining(tallies, Arm.BROAD_AND_WATCH)).isLessThanOrEqualTo(1);
-  }
-
-  private static long remaining(Map<Arm, ArmTally> tallies, Arm arm) {
-    return Math.round(Objects.requireNonNull(tallies.get(arm)).get(Sum.DRAWN_COLLISIONS));
+    assertThat(day.tallies())
+        .hasSize(limits.size() + 1)
+        .allSatisfy((arm, tally) ->
+            assertThat(tally.get(Sum.DRAWN_REMAINING))
+                .as(arm.title)
+                .isLessThanOrEqualTo(limits.getOrDefault(arm, Days.HOURS)));
+    assertThat(new StudyReport(List.of(day)).toString())
+        .contains("| No line | 1.000 | too few | 25 | 25 | 0 | 1.000 |");
   }
 }

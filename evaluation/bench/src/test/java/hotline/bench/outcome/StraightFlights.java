@@ -1,52 +1,69 @@
 package hotline.bench.outcome;
 
-import hotline.airspace.Datum;
-import hotline.airspace.FlightPath;
-import hotline.airspace.PathPoint;
+import hotline.bench.outcome.Arm.Procedure;
+import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
-import hotline.line.planning.FlightPathConverter;
-import hotline.line.terms.TermsDefaults;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 
 /** Builds straight flights, for which the tests can compute the expected results by hand. */
 abstract class StraightFlights {
+  static final Path SWISS_HOURS =
+      Path.of("../demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz");
+
   static final int DURATION_S = 600;
   static final int MIDDLE_S = 300;
-  static final Premises ALL_FOLLOW = new Premises("", 1, 10, 60, 1);
+  static final Premises ALL_FOLLOW = new Premises(60, 1);
+  static final Conduct ACCEPTS = new Conduct(true, true, 0);
+  static final Conduct IGNORES = new Conduct(true, false, 0);
+  static final Conduct UNDECLARED = new Conduct(false, true, 0);
+  static final DividedLevels LEVELS = new DividedLevels(List.of(new RecordedFlight(0, level(0))));
 
   static DayEncounter.Result fly(DayEncounter encounter, Premises premises) {
+    return fly(encounter, premises, Arm.Watch.ALL_AIRCRAFT);
+  }
+
+  static DayEncounter.Result fly(DayEncounter encounter, Premises premises, Arm.Watch watch) {
     return encounter.fly(
-        List.of(encounter.first(), encounter.second()), premises, new SplittableRandom(1));
+        List.of(encounter.first(), encounter.second()),
+        new WatchRoom.Setup(watch, DividedLevels.UNDIVIDED, premises),
+        new SplittableRandom(1));
   }
 
+  /** Returns all encounters of some flights. An event between ordinary ones weighs 100. */
   static List<DayEncounter> find(StudiedFlight... day) {
-    return DayEncounter.findAll(List.of(day), 100, new SplittableRandom(1));
+    var random = new SplittableRandom(1);
+    List<DayEncounter> all = new ArrayList<>(Encounters.findCollisions(List.of(day), 100, random));
+    all.addAll(Encounters.findWiderPasses(List.of(day), 100, random));
+    return all;
   }
 
+  /** Returns some flights after their planning and their take-offs. */
+  static List<StudiedFlight> flown(Procedure procedure, Draw... draws) {
+    return DayTakeOffs.run(
+            DayPlanning.plan(List.of(draws), procedure, LEVELS), procedure.usesReady())
+        .all();
+  }
+
+  /** Returns an undeclared flight that is on time. */
   static StudiedFlight sortie(int number, boolean isNorth, FlownPath path, int pair) {
-    return new StudiedFlight(
-        new Draw(
-            recorded(number, path), 0x4b0000 + number, isNorth, false, Days.START_S, 0, 0, pair));
+    return new StudiedFlight(draw(number, isNorth, path, UNDECLARED, 0, pair));
   }
 
-  static RecordedFlight recorded(int number, FlownPath path) {
-    List<PathPoint> points =
-        LongStream.of(0, DURATION_S)
-            .mapToObj(atS ->
-                new PathPoint(
-                    (RecordedFlight.ROUTE_START_S + atS) * 1_000_000,
-                    path.positionAt(atS, 0, 0),
-                    Math.round(path.feetAt(atS))))
-            .toList();
-    var route =
-        FlightPathConverter.toVolumes(
-            new FlightPath(points, Datum.STANDARD_PRESSURE),
-            TermsDefaults.SEPARATION,
-            TermsDefaults.PLANNING,
-            TermsDefaults.LIMITS);
-    return new RecordedFlight(number, path, ((FlightPathConverter.Result.Volumes) route).volumes());
+  /** Returns a flight that takes off when the day begins, having been planned for earlier. */
+  static Draw draw(
+      int number, boolean isNorth, FlownPath path, Conduct conduct, int lateMinutes, int pair) {
+    return new Draw(
+        new RecordedFlight(number, path),
+        0x4b0000 + number,
+        isNorth,
+        conduct,
+        Days.START_S,
+        lateMinutes,
+        0,
+        pair);
   }
 
   static FlownPath level(int degrees) {

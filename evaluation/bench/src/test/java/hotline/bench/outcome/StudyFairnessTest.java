@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.planner.Displacement;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -19,9 +17,7 @@ class StudyFairnessTest extends StraightFlights {
   /** A near pass must count as the share of such passes that nearly collide. */
   @Test
   void nearPassIsWeighedByItsFrequencyInRecordedTraffic() throws IOException {
-    List<RecordedFlight> flights =
-        RecordedFlight.read(
-            Path.of("../demo/src/main/resources/hotline/demo/stage/swiss-two-hours.csv.gz"));
+    List<RecordedFlight> flights = RecordedFlight.read(SWISS_HOURS);
     var random = new SplittableRandom(1);
     Box enlarged = Box.NEAR_PASS;
     int wide = 0;
@@ -43,16 +39,30 @@ class StudyFairnessTest extends StraightFlights {
   @Test
   void moveOntoAnUndeclaredFlightOfTheSamePartyIsCounted() {
     StudiedFlight before = sortie(1, true, level(0), -1);
-    var moved =
-        new StudiedFlight(
-            before.draw(),
-            before.flown().raised(1_000, 0),
-            before.airspace(),
-            new Displacement(1_000, 0));
+    StudiedFlight moved = before.after(new Displacement(1_000, 0), before.airspace(), 0);
     StudiedFlight undeclared = sortie(2, true, path(0, 0, 21_000, 90, 200, 0), -1);
     assertThat(moved.flown().entryS(undeclared.flown(), Box.NEAR_COLLISION))
         .isNotEqualTo(FlownPath.NEVER);
     assertThat(find(moved, undeclared)).isNotEmpty();
+  }
+
+  @Test
+  void nearCollisionWithinAPartyCountsWithoutAnyMove() {
+    assertThat(find(sortie(1, true, level(0), -1), sortie(2, true, level(90), -1)))
+        .singleElement()
+        .matches(each -> each.isCollision() && !each.isBetweenParties());
+  }
+
+  /** The drawn pairs stand for these, so they would otherwise be counted twice. */
+  @Test
+  void ordinaryPairThatAlsoCollidesWithoutALineIsNotCounted() {
+    assertThat(
+            find(
+                sortie(1, true, level(0), -1)
+                    .along(path(0, 0, 21_000, 0, 200, 0).delayed(Days.START_S)),
+                sortie(2, false, level(90), -1)
+                    .along(path(0, 0, 21_000, 90, 200, 0).delayed(Days.START_S))))
+        .isEmpty();
   }
 
   /** One aircraft levels off 3,000 ft below the other, 110 s before they pass. */
@@ -82,7 +92,7 @@ class StudyFairnessTest extends StraightFlights {
 
   @Test
   void phraseThatArrivesAfterThePassPreventsNothing() {
-    assertThat(fly(drawn(level(0), level(180)), new Premises("", 1, 10, 210, 1)).ending())
+    assertThat(fly(drawn(level(0), level(180)), new Premises(210, 1)).ending())
         .isEqualTo(Ending.NO_PHRASE_IN_TIME);
   }
 
@@ -90,7 +100,7 @@ class StudyFairnessTest extends StraightFlights {
   void overtakingPairIsSeparatedForTheRestOfItsFlight() {
     DayEncounter.Result result = fly(drawn(level(0), path(0, 0, 20_000, 0, 180, 0)), ALL_FOLLOW);
     assertThat(result.ending()).isEqualTo(Ending.CLEAR);
-    assertThat(result.causedCollisions() + result.causedNearPasses()).isZero();
+    assertThat(result.caused()).isEmpty();
   }
 
   @Test
@@ -99,33 +109,6 @@ class StudyFairnessTest extends StraightFlights {
     assertThat(find(pair.first().delayed(120), pair.second().delayed(120)))
         .singleElement()
         .matches(each -> each.origin() == Origin.DRAWN && each.isCollision());
-  }
-
-  /**
-   * The flights are planned five minutes apart, and are eight and three minutes late. Each offer is
-   * clear of the other declaration, so the move depends on an officer who accepts a silent offer.
-   */
-  @Test
-  void twoLateFlightsAreResolvedThroughAnOfferWithoutAConflict() {
-    RecordedFlight north = recorded(1, path(0, -48_000, 20_000, 0, 200, 0));
-    RecordedFlight south = recorded(2, path(-48_000, 0, 20_000, 90, 200, 0));
-    var planning =
-        new DayPlanning(
-            List.of(
-                new StudiedFlight(new Draw(north, 1, true, true, Days.START_S, 8, 0, 0)),
-                new StudiedFlight(new Draw(south, 2, false, true, Days.START_S, 3, 0, 0))),
-            false);
-    StudiedFlight one = planning.sorties().getFirst();
-    StudiedFlight other = planning.sorties().getLast();
-    assertThat(DayPlanning.areInConflict(retimed(one), other)).isFalse();
-    assertThat(DayPlanning.areInConflict(one, retimed(other))).isFalse();
-    assertThat(planning.afterTakeOffs(true, ALL_FOLLOW).sorties())
-        .anyMatch(each -> each.moved().feet() != 0);
-  }
-
-  private static StudiedFlight retimed(StudiedFlight sortie) {
-    long shiftUs = 60_000_000L * sortie.draw().lateMinutes();
-    return sortie.with(sortie.airspace().retimed(shiftUs).orElseThrow());
   }
 
   private static DayEncounter drawn(FlownPath north, FlownPath south) {

@@ -3,21 +3,21 @@ package hotline.bench.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
-import hotline.bench.outcome.StudiedFlight.Draw;
+import hotline.flight.FlightAirspace;
 import hotline.planner.Displacement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Tests the parts of the study. */
 class StudyPartsTest extends StraightFlights {
-  private static final Premises NONE_FOLLOWS = new Premises("", 1, 10, 60, 0);
+  private static final Premises NONE_FOLLOWS = new Premises(60, 0);
 
   @Test
   void entryAgreesWithBruteForce() {
@@ -80,51 +80,67 @@ class StudyPartsTest extends StraightFlights {
   void weightsAgreeWithTheRateOfCrossingFlights() {
     // At right angles and 200 m/s, the take-offs must be within 152.4 m * sqrt(2) / 200 m/s of
     // each other, which leaves three whole seconds. Half of all pairs are of different flights.
-    var days = new Days(List.of(recorded(0, level(0)), recorded(1, level(90))), 16, 1);
+    var days =
+        new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 16, 1);
     assertThat(days.collisionsPerHour()).isCloseTo(100 * 0.5 * 3 / 3_600, within(0.006));
-    assertThat(days.weightOfChance() * days.collisionsPerHour()).isCloseTo(1.01, within(0.001));
+    assertThat(days.weightOfChance() * days.collisionsPerHour())
+        .isCloseTo(100 / 81.0, within(0.001));
   }
 
+  /** Each day has many light events, and on average a quarter of an event of the weight 18. */
   @Test
-  void intervalOfDrawnCollisionsAgreesWithPoisson() {
-    var tally = new ArmTally();
-    tally.add(Sum.DRAWN, 2_000);
-    for (int i = 0; i < 10; i++) {
-      tally.addCollisions(headOn(), Map.of("any", 1.0));
-    }
-    assertThat(2_000 * tally.riskRatioBound(false)).isCloseTo(4.80, within(0.1));
-    assertThat(2_000 * tally.riskRatioBound(true)).isCloseTo(18.39, within(0.1));
-  }
-
-  /**
-   * Simulates studies in which advice causes one collision on average, with a weight that is
-   * typical of the Swiss recording. The interval must cover the true ratio even if none occurs.
-   */
-  @Test
-  void intervalCoversARareCollisionOfGreatWeight() {
-    DayEncounter drawn = headOn();
-    var wider = new DayEncounter(Origin.WIDER, drawn.first(), drawn.second(), drawn.atS(), 356);
+  void intervalCoversTheTrueRatio() {
     var random = new SplittableRandom(1);
+    var withoutLine = new double[100];
+    Arrays.fill(withoutLine, 25);
     int covered = 0;
-    for (int study = 0; study < 200; study++) {
-      var tally = new ArmTally();
-      tally.add(Sum.DRAWN, 2_000);
-      tally.allowFor(356 / 9.0);
-      for (int i = 0; i < 2_000; i++) {
-        if (random.nextInt(200) == 0) {
-          tally.addCollisions(drawn, Map.of("any", 1.0));
-        }
-        tally.addCollisions(wider, random.nextInt(2_000) == 0 ? Map.of("", 356 / 9.0) : Map.of());
-      }
-      covered += tally.riskRatioBound(true) >= (10 + 356 / 9.0) / 2_000 ? 1 : 0;
+    for (int study = 0; study < 400; study++) {
+      var days = new double[100];
+      Arrays.setAll(days, _ -> random.nextInt(11) + (random.nextInt(4) == 0 ? 18 : 0));
+      RiskRatio.Interval interval = RiskRatio.of(days, withoutLine).interval().orElseThrow();
+      covered += interval.low() <= 9.5 / 25 && 9.5 / 25 <= interval.high() ? 1 : 0;
     }
-    assertThat(covered).isGreaterThanOrEqualTo(190);
+    assertThat(covered).isBetween(368, 392);
+  }
+
+  @Test
+  void fewNearCollisionsGetNoInterval() {
+    var withoutLine = new double[100];
+    Arrays.fill(withoutLine, 25);
+    var days = new double[100];
+    assertThat(RiskRatio.of(days, withoutLine)).isEqualTo(new RiskRatio(0, Optional.empty()));
+    Arrays.fill(days, 0, 30, 1);
+    assertThat(RiskRatio.of(days, withoutLine).interval()).isPresent();
+    days[30] = 18;
+    assertThat(RiskRatio.of(days, withoutLine).interval()).isEmpty();
+  }
+
+  @Test
+  void quickTestRulesOutNoShiftThatNearlyCollides() {
+    var random = new SplittableRandom(1);
+    int collisions = 0;
+    for (int i = 0; i < 2_000; i++) {
+      // The paths cross at any time of either flight, including its first and its last seconds.
+      int mps = random.nextInt(40, 320);
+      FlownPath one = path(0, mps * random.nextInt(-310, 130), 20_000, 0, mps, 0);
+      int laterS = random.nextInt(-130, 310);
+      FlownPath other = path(300.0 * laterS, 0, 20_000, 90, 300, 0);
+      for (int shiftS = -450; shiftS < 450; shiftS++) {
+        if (one.collidesWith(other.delayed(shiftS))) {
+          collisions++;
+          assertThat(one.mayCollide(other.delayed(shiftS + random.nextInt(-10, 11)), 10)).isTrue();
+        }
+      }
+    }
+    assertThat(collisions).isGreaterThan(100);
+    assertThat(level(0).mayCollide(level(90).delayed(60), 10)).isFalse();
   }
 
   @Test
   void watchThatNobodyFollowsChangesNothing() {
     DayEncounter.Result result = fly(headOn(), NONE_FOLLOWS);
-    assertThat(result).isEqualTo(new DayEncounter.Result(Ending.NOT_FOLLOWED, 0, 0, false, false));
+    assertThat(result)
+        .isEqualTo(new DayEncounter.Result(Ending.NOT_FOLLOWED, List.of(), false, false));
   }
 
   @Test
@@ -133,18 +149,34 @@ class StudyPartsTest extends StraightFlights {
   }
 
   @Test
-  void planningWithoutDeclarationsChangesNothing() {
-    List<StudiedFlight> day = List.of(headOn().first(), headOn().second());
-    assertThat(new DayPlanning(day, false).afterTakeOffs(true, ALL_FOLLOW).sorties())
-        .isEqualTo(day);
+  void watchOfOwnAircraftHelpsOnlyWithSharedPositions() {
+    assertThat(fly(declaredHeadOn(ACCEPTS), ALL_FOLLOW, Arm.Watch.OWN).ending())
+        .isEqualTo(Ending.NO_SOUND);
+    assertThat(fly(declaredHeadOn(ACCEPTS), ALL_FOLLOW, Arm.Watch.SHARED).ending())
+        .isEqualTo(Ending.CLEAR);
+    assertThat(fly(declaredHeadOn(ACCEPTS), NONE_FOLLOWS, Arm.Watch.SHARED).ending())
+        .isEqualTo(Ending.NOT_FOLLOWED);
   }
 
   @Test
+  void positionsOfUndeclaredFlightsAreNotShared() {
+    assertThat(fly(headOn(), ALL_FOLLOW, Arm.Watch.SHARED).ending()).isEqualTo(Ending.NO_SOUND);
+    assertThat(fly(declaredHeadOn(UNDECLARED), ALL_FOLLOW, Arm.Watch.SHARED).ending())
+        .isEqualTo(Ending.CLEAR);
+  }
+
+  /** Three seconds of a take-off lead to the collision, whether 60 or 660 are possible. */
+  @Test
   void moveOntoTheOtherPartysLevelCountsByItsSeconds() {
+    StudiedFlight north = declared(sortie(1, true, level(0), -1));
+    StudiedFlight moved = north.after(new Displacement(1_000, 0), north.airspace(), 0);
     StudiedFlight south = sortie(2, false, path(0, 0, 21_000, 90, 200, 0), -1);
-    assertThat(find(raised(sortie(1, true, level(0), -1)), south))
+    assertThat(find(moved, declared(south)))
         .singleElement()
-        .matches(each -> each.origin() == Origin.MOVED && each.weight() == 100 * 3 / 60.0);
+        .matches(each -> each.origin() == Origin.CHANCE && each.weight() == 100 * 3 / 60.0);
+    assertThat(find(south, moved))
+        .singleElement()
+        .matches(each -> each.origin() == Origin.CHANCE && each.weight() == 100 * 3 / 660.0);
   }
 
   /** One aircraft levels off 1,000 ft below the other, a minute before they pass. */
@@ -158,46 +190,20 @@ class StudyPartsTest extends StraightFlights {
     assertThat(find(north, south)).as("the study flies this pass").isNotEmpty();
   }
 
-  @Test
-  void pilotWhoFollowsNothingDoesNotChangeLevelInFlight() {
-    DayPlanning planning = lateCrossing();
-    assertThat(planning.conflictCount()).isZero();
-    DayPlanning flown = planning.afterTakeOffs(true, NONE_FOLLOWS);
-
-    assertThat(flown.sorties()).extracting(StudiedFlight::moved).containsOnly(Displacement.NONE);
-  }
-
-  /** Both aircraft are airborne when the conflict appears, so neither can start later. */
-  @Test
-  void conflictAfterALateTakeOffIsResolvedByLevel() {
-    DayPlanning planning = lateCrossing();
-    assertThat(planning.afterTakeOffs(true, ALL_FOLLOW).sorties())
-        .extracting(StudiedFlight::moved)
-        .allMatch(each -> each.us() == 0)
-        .anyMatch(each -> each.feet() != 0);
-  }
-
-  /** The flights are planned five minutes apart, and the first takes off five minutes late. */
-  private static DayPlanning lateCrossing() {
-    RecordedFlight north = recorded(1, path(0, -48_000, 20_000, 0, 200, 0));
-    RecordedFlight south = recorded(2, path(-48_000, 0, 20_000, 90, 200, 0));
-    return new DayPlanning(
-        List.of(
-            new StudiedFlight(new Draw(north, 1, true, true, Days.START_S, 5, 0, 0)),
-            new StudiedFlight(new Draw(south, 2, false, true, Days.START_S - 1, 0, 0, 0))),
-        false);
-  }
-
   private static DayEncounter headOn() {
     return find(sortie(1, true, level(0), 0), sortie(2, false, level(180), 0)).getFirst();
   }
 
-  private static StudiedFlight raised(StudiedFlight sortie) {
-    return new StudiedFlight(
-        sortie.draw(),
-        sortie.flown().raised(1_000, 0),
-        sortie.airspace(),
-        new Displacement(1_000, 0));
+  /** Returns a drawn pair of which North's flight is declared, and nothing has been moved. */
+  private static DayEncounter declaredHeadOn(StudiedFlight.Conduct ofSouth) {
+    StudiedFlight south = headOn().second();
+    return find(declared(headOn().first()), ofSouth.isDeclared() ? declared(south) : south)
+        .getFirst();
+  }
+
+  private static StudiedFlight declared(StudiedFlight flight) {
+    return flight.with(
+        FlightAirspace.exact(flight.draw().plannedRouteOf(flight.draw().recorded())));
   }
 
   private static FlownPath told(FlownPath path, String words) {

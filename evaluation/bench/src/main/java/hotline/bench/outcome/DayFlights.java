@@ -1,0 +1,222 @@
+package hotline.bench.outcome;
+
+import hotline.airspace.TimeInterval;
+import hotline.flight.AllocationCheck;
+import hotline.flight.FlightAirspace;
+import hotline.flight.GridBlocks;
+import hotline.flight.PlannerFlights;
+import hotline.flight.Sortie;
+import hotline.line.base.NoticeRef;
+import hotline.line.planning.KnownVolumes;
+import hotline.line.planning.NoticeVolumes;
+import hotline.line.terms.LevelAllocation;
+import hotline.line.terms.Planning;
+import hotline.line.terms.Terms;
+import hotline.line.terms.TermsDefaults;
+import hotline.node.service.guidance.TerrainConstraints;
+import hotline.planner.Displacement;
+import hotline.planner.MoveConstraints;
+import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions;
+import hotline.planner.OtherFlight;
+import hotline.planner.OwnFlight;
+import hotline.planner.PlanningProblem;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+
+/**
+ * The flights of a day as they stand in one arm. It presents them to the product's conflict check
+ * and planner, as a node does whose enquiries have all been answered.
+ */
+final class DayFlights {
+  final Terms terms;
+  private final LevelAllocation allocation;
+  private final MoveLimits limits;
+  private final Map<NoticeRef, StudiedFlight> flights = new LinkedHashMap<>();
+
+  /** The delays that a party's node knows, but for which no flight has been amended. */
+  private final Map<NoticeRef, Long> delaysUs = new HashMap<>();
+
+  /** The conflicts between ordinary flights that the officers have been shown. */
+  private int conflictCount;
+
+  DayFlights(List<StudiedFlight> all, Terms terms) {
+    this.terms = terms;
+    allocation = LevelAllocation.of(terms);
+    Planning agreed = terms.planning();
+    limits =
+        new MoveLimits(
+            agreed.verticalStepFt(),
+            agreed.verticalLimitFt(),
+            agreed.timeStepUs(),
+            agreed.timeLimitUs());
+    all.forEach(this::put);
+  }
+
+  DayFlights copy() {
+    var copy = new DayFlights(all(), terms);
+    copy.delaysUs.putAll(delaysUs);
+    copy.conflictCount = conflictCount;
+    return copy;
+  }
+
+  List<StudiedFlight> all() {
+    return List.copyOf(flights.values());
+  }
+
+  StudiedFlight get(NoticeRef ref) {
+    return Objects.requireNonNull(flights.get(ref));
+  }
+
+  void put(StudiedFlight flight) {
+    flights.put(flight.ref(), flight);
+  }
+
+  void makeExact(NoticeRef ref) {
+    put(get(ref).with(FlightAirspace.exact(get(ref).airspace().flown())));
+  }
+
+  void noteDelay(NoticeRef ref, long delayUs) {
+    delaysUs.put(ref, delayUs);
+  }
+
+  /** Counts the conflicts of a flight that the officers are shown. */
+  void countConflicts(NoticeRef ref, List<NoticeRef> others) {
+    conflictCount +=
+        (int)
+            others.stream()
+                .filter(each -> get(ref).draw().isOrdinary() && get(each).draw().isOrdinary())
+                .count();
+  }
+
+  int conflictCount() {
+    return conflictCount;
+  }
+
+  List<StudiedFlight> declaredBy(boolean isNorth) {
+    return flights.values().stream()
+        .filter(each -> each.isDeclared() && each.isNorth() == isNorth)
+        .toList();
+  }
+
+  /** Returns the other party's flights whose declarations conflict with that of a flight. */
+  List<NoticeRef> conflictsOf(NoticeRef ref) {
+    StudiedFlight flight = get(ref);
+    KnownVolumes own = volumesOf(List.of(flight));
+    return declaredNear(flight, !flight.isNorth(), 0).stream()
+        .filter(each -> own.conflictsWith(each.airspace().declared()))
+        .map(StudiedFlight::ref)
+        .toList();
+  }
+
+  static KnownVolumes volumesOf(Collection<StudiedFlight> declared) {
+    return KnownVolumes.of(
+        declared.stream().map(DayFlights::toVolumes).toList(), TermsDefaults.SEPARATION);
+  }
+
+  private static NoticeVolumes toVolumes(StudiedFlight flight) {
+    return new NoticeVolumes(flight.ref(), flight.airspace().declared());
+  }
+
+  /** Returns the declared flights of a party whose times are within a margin of a flight's. */
+  private List<StudiedFlight> declaredNear(StudiedFlight flight, boolean isNorth, long marginUs) {
+    TimeInterval times = GridBlocks.spanOf(flight.airspace().declared()).widenedBy(marginUs);
+    return flights.values().stream()
+        .filter(each ->
+            each.isNorth() == isNorth
+                && each.isDeclared()
+                && Math.abs(each.flown().startS - flight.flown().startS) < 3 * 3_600
+                && GridBlocks.spanOf(each.airspace().declared()).overlaps(times))
+        .toList();
+  }
+
+  /**
+   * Returns the problem in which a party moves its flights that have a conflict, before the day
+   * begins. Unlike a node, the study moves no other flight to make room, because that takes several
+   * times as long.
+   */
+  PlanningProblem<NoticeRef> problemOfParty(boolean isNorth) {
+    KnownVolumes others = volumesOf(declaredBy(!isNorth));
+    return problem(
+        declaredBy(isNorth).stream()
+            .map(each ->
+                others.conflictsWith(each.airspace().declared())
+                    ? toMovable(each, OptionalLong.empty())
+                    : toFixed(each))
+            .toList(),
+        declaredBy(!isNorth),
+        0);
+  }
+
+  /**
+   * Returns the problem in which only one flight may move.
+   *
+   * @param flight the flight at the time from which it may move
+   */
+  PlanningProblem<NoticeRef> problemOfFlight(
+      StudiedFlight flight, OptionalLong airborneAtUs, long nowUs) {
+    // The margin covers a move from one limit to the other, and the delay of another own flight.
+    long marginUs = 2 * limits.limitUs();
+    long delayUs = 60_000_000L * Premises.DELAY_MAX_MINUTES;
+    return problem(
+        declaredNear(flight, flight.isNorth(), marginUs + delayUs).stream()
+            .map(each ->
+                each.draw().address() == flight.draw().address()
+                    ? toMovable(flight, airborneAtUs)
+                    : toFixed(each))
+            .toList(),
+        declaredNear(flight, !flight.isNorth(), marginUs),
+        nowUs);
+  }
+
+  private PlanningProblem<NoticeRef> problem(
+      List<OwnFlight<NoticeRef>> own, List<StudiedFlight> others, long nowUs) {
+    Map<NoticeRef, AllocationCheck> checks = new HashMap<>();
+    return AllocationCheck.restrict(
+        new PlanningProblem<>(
+            own,
+            others.stream()
+                .map(each ->
+                    new OtherFlight<>(
+                        each.ref(), PlannerFlights.toFlightVolumes(each.airspace().declared())))
+                .toList(),
+            terms.minima(),
+            limits,
+            nowUs,
+            MoveRestrictions.none()),
+        ref -> checks.computeIfAbsent(ref, this::checkLevelsOf));
+  }
+
+  AllocationCheck checkLevelsOf(NoticeRef ref) {
+    StudiedFlight flight = get(ref);
+    return AllocationCheck.of(
+        flight.airspace().flown(), flight.party(), allocation, Sortie.BEFORE_FLIGHT_US);
+  }
+
+  private OwnFlight<NoticeRef> toFixed(StudiedFlight flight) {
+    return new OwnFlight<>(
+        flight.ref(),
+        PlannerFlights.flownVolumesOf(flight.airspace(), delaysUs.getOrDefault(flight.ref(), 0L)),
+        Displacement.NONE,
+        true,
+        true);
+  }
+
+  private OwnFlight<NoticeRef> toMovable(StudiedFlight flight, OptionalLong airborneAtUs) {
+    FlightAirspace airspace = flight.airspace();
+    var terrain =
+        TerrainConstraints.of(null, airspace.flown(), null, terms.separation().datumMarginFt());
+    return PlannerFlights.toOwnFlight(
+        flight.ref(),
+        airspace,
+        flight.moved(),
+        flight.draw().recorded().isApproachOrDeparture(),
+        airborneAtUs.isPresent(),
+        new MoveConstraints(terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs));
+  }
+}
