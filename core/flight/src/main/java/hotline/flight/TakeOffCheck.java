@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /**
@@ -173,6 +174,37 @@ public final class TakeOffCheck<K> {
       outcome = isKnown ? Outcome.NO_MOVE : Outcome.NOT_KNOWN;
     }
     return new Answer<>(outcome, inTheWay, later, level);
+  }
+
+  /**
+   * Returns the shortest wait that clears the flights that are already flying. It is the last
+   * resort for the outcome {@link Outcome#NO_MOVE}. At a busy airfield, the plans of flights on the
+   * ground can leave no gap at all, although those flights can still wait in their turn.
+   *
+   * @return empty if no such flight is in the way, or if no wait clears them
+   */
+  public Optional<Option> findWaitBehind(Predicate<K> isFlying) {
+    return flightsInTheWay().stream().anyMatch(isFlying)
+        ? among(isFlying).findShortestWait()
+        : Optional.empty();
+  }
+
+  /** Returns this check against only some of the flights. */
+  public TakeOffCheck<K> among(Predicate<K> counts) {
+    return new TakeOffCheck<>(
+        id,
+        departure,
+        now,
+        new PlanningProblem<>(
+            problem.own().stream()
+                .filter(each -> each.id().equals(id) || counts.test(each.id()))
+                .toList(),
+            problem.others().stream().filter(each -> counts.test(each.id())).toList(),
+            problem.minima(),
+            problem.limits(),
+            problem.nowUs(),
+            problem.restrictions()),
+        surroundings);
   }
 
   /** Returns whether a wait is short, discloses nothing, or avoids a level of last resort. */

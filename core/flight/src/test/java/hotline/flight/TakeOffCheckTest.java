@@ -148,6 +148,37 @@ class TakeOffCheckTest {
     assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NO_MOVE);
   }
 
+  /** South crosses the route every two minutes, and only its first two flights have left. */
+  @Test
+  void flightWithoutAGapWaitsBehindThoseThatAreFlying() {
+    isLevelLocked = true;
+    List<Leg> legs =
+        LongStream.range(0, 10).mapToObj(i -> new Leg(0, 0, 0, 15_000, 360 + 120 * i)).toList();
+    legs.forEach(this::southFlies);
+    TakeOffCheck<String> check = newCheck(READY.exact(), 60);
+    assertThat(check.answer().outcome()).isEqualTo(Outcome.NO_MOVE);
+
+    Option wait = check.findWaitBehind(List.of("south0", "south1")::contains).orElseThrow();
+
+    Leg accepted = READY.moved((wait.takeOffUs() - us(60)) / SECOND_US, 0);
+    assertThat(legs.subList(0, 2)).noneMatch(accepted::comesWithinMinimaOf);
+    assertThat(check.freeOption(wait.takeOffUs(), 0)).isEmpty();
+    assertThat(check.findWaitBehind("south9"::equals)).as("none in the way now").isEmpty();
+    assertThat(check.findWaitBehind(_ -> true)).as("no gap").isEmpty();
+  }
+
+  @Test
+  void waitBehindFlyingAircraftRespectsLocksAndKeepOuts() {
+    southFlies(new Leg(0, 0, 0, 15_000, 360));
+    assertThat(newCheck(READY.exact(), 60).findWaitBehind(_ -> true)).isPresent();
+
+    isTimeLocked = true;
+    assertThat(newCheck(READY.exact(), 60).findWaitBehind(_ -> true)).isEmpty();
+    isTimeLocked = false;
+    surroundings = surroundings(_ -> true, _ -> true);
+    assertThat(newCheck(READY.exact(), 60).findWaitBehind(_ -> true)).isEmpty();
+  }
+
   @Test
   void unknownAirspaceIsNeitherClearNorProposed() {
     surroundings = surroundings(_ -> false, _ -> false);
@@ -269,6 +300,10 @@ class TakeOffCheckTest {
   }
 
   private Answer<String> check(FlightAirspace airspace, long nowS) {
+    return newCheck(airspace, nowS).answer();
+  }
+
+  private TakeOffCheck<String> newCheck(FlightAirspace airspace, long nowS) {
     long any = MoveConstraints.UNLIMITED_FEET;
     List<OwnFlight<String>> flights = new ArrayList<>(own);
     flights.add(
@@ -288,8 +323,7 @@ class TakeOffCheckTest {
             us(nowS),
             MoveRestrictions.<String>none());
     return new TakeOffCheck<>(
-            "ready", Departure.of(airspace, us(nowS)), now(airspace, nowS), traffic, surroundings)
-        .answer();
+        "ready", Departure.of(airspace, us(nowS)), now(airspace, nowS), traffic, surroundings);
   }
 
   private static long us(long second) {

@@ -159,6 +159,29 @@ class TakeOffScenesTest extends LateRouteScenes {
   }
 
   @Test
+  void flightWithoutAGapMayWaitBehindAFlightThatIsFlying() {
+    southDeclares(CROSSING.between(0, 40_000).from(0).until(500));
+    scene.playUntil(0);
+    String flying = scene.south.api().notices().notices(false).getFirst().entity();
+    southDeclares(CROSSING.between(0, 40_000).from(500).until(7_200));
+    String flight = northDeclares(northbound(0, 40));
+    scene.playUntil(1);
+    assertThat(ready(flight).options()).as("all are on the ground").isEmpty();
+
+    scene.south.submits(new NoticeRequest.ChangeState(flying, NoticeStatus.ACTIVATED, null));
+    scene.playUntil(5);
+    TakeOffAnswer answer = ready(flight);
+
+    assertThat(answer.result()).isEqualTo(TakeOffResult.NO_MOVE);
+    assertThat(answer.cautions().toString()).contains("clears only the flights that are already");
+    assertThat(answer.options()).extracting(TakeOffOption::choice).containsOnly(TakeOffChoice.WAIT);
+    accept(flight, TakeOffChoice.WAIT);
+    scene.playUntil(10);
+    assertThat(takeOffOf(flight)).isEqualTo(answer.options().getFirst().at());
+    assertThat(own(flight).conflicts()).isOne();
+  }
+
+  @Test
   void keepOutThatNoMoveClearsIsNamed() {
     String flight = northDeclares(northbound(0, 40));
     var _ = scene.south.closes(CROSSING.between(0, 40_000).from(0).until(7_200));

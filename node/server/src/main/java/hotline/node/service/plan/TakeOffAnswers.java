@@ -91,11 +91,14 @@ final class TakeOffAnswers {
       cautions.add(Sentence.of("take-off.why.linked", references));
     }
     List<TakeOffOption> options = new ArrayList<>();
-    for (Candidate each : candidatesOf(survey, answer)) {
+    for (Candidate each : candidatesOf(survey, check, answer)) {
       Option option = each.option();
       if (!isAcceptedByRecord(survey, each)) {
         cautions.add(Sentence.of("take-off.caution.refused", each.words()));
       } else if (survey.followers.isEmpty() || !option.amends()) {
+        if (answer.outcome() == Outcome.NO_MOVE && each.choice() == TakeOffChoice.WAIT) {
+          cautions.add(Sentence.of("take-off.caution.behind", each.words()));
+        }
         cautions.addAll(cautionsFor(survey, check, each));
         options.add(
             new TakeOffOption(
@@ -158,14 +161,13 @@ final class TakeOffAnswers {
   }
 
   private List<Candidate> candidatesOf(
-      TakeOffSurvey survey, TakeOffCheck.Answer<NoticeRef> answer) {
+      TakeOffSurvey survey, TakeOffCheck<NoticeRef> check, TakeOffCheck.Answer<NoticeRef> answer) {
     List<Candidate> all = new ArrayList<>();
     boolean isClear = answer.outcome() == Outcome.NO_KNOWN_CONFLICT;
     if (isClear) {
       all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.now")));
     }
-    answer
-        .later()
+    (answer.outcome() == Outcome.NO_MOVE ? check.findWaitBehind(survey::isFlying) : answer.later())
         .ifPresent(each -> {
           Sentence words = Sentence.of("take-off.do.wait", minuteOf(each));
           all.add(new Candidate(TakeOffChoice.WAIT, each, words));

@@ -165,6 +165,15 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
     return new TakeOffCheck<>(retimed.ref(), departure, now, traffic, this);
   }
 
+  /** Returns whether a flight has been activated, or is an own one with a measured delay. */
+  boolean isFlying(NoticeRef other) {
+    return node.flown().delaysUs().containsKey(other)
+        || context
+            .read(state -> state.notices().findLive(other.entity()))
+            .filter(each -> each.state() == NoticeState.ACCEPTED)
+            .isEmpty();
+  }
+
   @Override
   public boolean obstruct(FlownRoute route) {
     return !obstaclesOf(route).isEmpty();
