@@ -7,6 +7,8 @@ import hotline.flight.GridBlocks;
 import hotline.flight.PlannerFlights;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.disclosure.Extents;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.LevelAllocation;
@@ -23,6 +25,7 @@ import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +34,7 @@ import java.util.OptionalLong;
 
 /**
  * The flights of a day as they stand in one arm. It presents them to the product's conflict check
- * and planner, as a node does whose enquiries have all been answered.
+ * and planner.
  */
 final class DayFlights {
   final Terms terms;
@@ -41,6 +44,8 @@ final class DayFlights {
 
   /** The delays that a party's node knows, but for which no flight has been amended. */
   private final Map<NoticeRef, Long> delaysUs = new HashMap<>();
+
+  private final Map<List<ExactVolume>, Extents> extentsByVolumes = new IdentityHashMap<>();
 
   /** The conflicts between ordinary flights that the officers have been shown. */
   private int conflictCount;
@@ -135,6 +140,17 @@ final class DayFlights {
         .toList();
   }
 
+  /** Returns the other party's flights that a flight could meet after a delay and a move. */
+  List<StudiedFlight> othersInReachOf(StudiedFlight flight) {
+    return declaredNear(flight, !flight.isNorth(), 2 * limits.limitUs());
+  }
+
+  /** Returns a flight's extents in the record. */
+  Extents extentsOf(StudiedFlight flight) {
+    return extentsByVolumes.computeIfAbsent(
+        flight.airspace().declared(), each -> Extents.enclosing(each, terms.granularity()));
+  }
+
   /**
    * Returns the problem in which a party moves its flights that have a conflict, before the day
    * begins. Unlike a node, the study moves no other flight to make room, because that takes several
@@ -161,16 +177,15 @@ final class DayFlights {
   PlanningProblem<NoticeRef> problemOfFlight(
       StudiedFlight flight, OptionalLong airborneAtUs, long nowUs) {
     // The margin covers a move from one limit to the other, and the delay of another own flight.
-    long marginUs = 2 * limits.limitUs();
-    long delayUs = 60_000_000L * Premises.DELAY_MAX_MINUTES;
+    long marginUs = 2 * limits.limitUs() + 60_000_000L * Premises.DELAY_MAX_MINUTES;
     return problem(
-        declaredNear(flight, flight.isNorth(), marginUs + delayUs).stream()
+        declaredNear(flight, flight.isNorth(), marginUs).stream()
             .map(each ->
                 each.draw().address() == flight.draw().address()
                     ? toMovable(flight, airborneAtUs)
                     : toFixed(each))
             .toList(),
-        declaredNear(flight, !flight.isNorth(), marginUs),
+        othersInReachOf(flight),
         nowUs);
   }
 

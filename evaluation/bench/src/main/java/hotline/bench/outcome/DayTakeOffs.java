@@ -3,7 +3,7 @@ package hotline.bench.outcome;
 import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
-import hotline.flight.FlownRoute;
+import hotline.flight.GridBlocks;
 import hotline.flight.TakeOffCheck;
 import hotline.line.base.NoticeRef;
 import hotline.line.terms.SeparationTerms;
@@ -22,13 +22,15 @@ import java.util.Set;
  * <em>Ready</em> and the activation of an exact flight tell a node the time.
  */
 final class DayTakeOffs {
+  private final DayFlights planned;
   private final DayFlights day;
   private final SeparationTerms separation;
   private final boolean usesReady;
   private final Set<NoticeRef> onGround = new LinkedHashSet<>();
 
-  private DayTakeOffs(DayFlights day, boolean usesReady) {
-    this.day = day;
+  private DayTakeOffs(DayFlights planned, boolean usesReady) {
+    this.planned = planned;
+    day = planned.copy();
     this.usesReady = usesReady;
     separation = day.terms.separation();
     day.all().stream().filter(StudiedFlight::isDeclared).forEach(each -> onGround.add(each.ref()));
@@ -36,7 +38,7 @@ final class DayTakeOffs {
 
   /** Returns a planned day after all take-offs. */
   static DayFlights run(DayFlights planned, boolean usesReady) {
-    var takeOffs = new DayTakeOffs(planned.copy(), usesReady);
+    var takeOffs = new DayTakeOffs(planned, usesReady);
     while (!takeOffs.onGround.isEmpty()) {
       takeOffs.handle(
           takeOffs.onGround.stream()
@@ -66,52 +68,44 @@ final class DayTakeOffs {
   }
 
   /**
-   * Accepts the recommended option. A flight that waits is checked again afterwards, and one for
-   * which no move is found takes off regardless.
+   * Accepts the recommended option, or else a wait behind the flights that are flying. A flight
+   * that waits is checked again afterwards, and one without any option takes off regardless.
    */
   private void pressReady(StudiedFlight flight, Departure departure) {
     Departure.Option now = departure.now(separation).orElseThrow();
-    TakeOffCheck.Answer<NoticeRef> answer =
+    var knowledge = new TakeOffKnowledge(planned, day, flight);
+    TakeOffCheck<NoticeRef> check =
         new TakeOffCheck<>(
                 flight.ref(),
                 departure,
                 now,
                 day.problemOfFlight(
                     flight.with(now.airspace()), OptionalLong.empty(), departure.nowUs()),
-                surroundingsOf(flight))
-            .answer();
-    switch (answer.outcome()) {
-      case WAIT -> {
-        Departure.Option later = answer.later().orElseThrow();
-        day.put(
-            flight.waiting(later.takeOffUs() / 1_000_000 - flight.readyS()).with(later.airspace()));
-      }
-      case OTHER_LEVEL -> {
-        Departure.Option level = answer.otherLevel().orElseThrow();
-        takeOff(flight.after(new Displacement(level.feet(), 0), level.airspace(), 0), true);
-      }
-      case NO_KNOWN_CONFLICT, NOT_KNOWN, NO_MOVE ->
-          takeOff(flight.with(now.airspace()), now.amends());
+                knowledge)
+            .among(knowledge::knowsVolumesOf);
+    TakeOffCheck.Answer<NoticeRef> answer = check.answer();
+    Departure.Option chosen =
+        switch (answer.outcome()) {
+          case WAIT -> answer.later().orElseThrow();
+          case OTHER_LEVEL -> answer.otherLevel().orElseThrow();
+          case NO_MOVE ->
+              check.findWaitBehind(each -> isActivated(each, departure.nowUs())).orElse(now);
+          case NO_KNOWN_CONFLICT, NOT_KNOWN -> now;
+        };
+    if (chosen.takeOffUs() > now.takeOffUs()) {
+      day.put(
+          flight.waiting(chosen.takeOffUs() / 1_000_000 - flight.readyS()).with(chosen.airspace()));
+    } else {
+      takeOff(
+          flight.after(new Displacement(chosen.feet(), 0), chosen.airspace(), 0), chosen.amends());
     }
   }
 
-  private TakeOffCheck.Surroundings surroundingsOf(StudiedFlight flight) {
-    return new TakeOffCheck.Surroundings() {
-      @Override
-      public boolean obstruct(FlownRoute route) {
-        return false;
-      }
-
-      @Override
-      public boolean areKnownAlong(FlownRoute route) {
-        return true;
-      }
-
-      @Override
-      public List<Long> changesToOwnLevels() {
-        return day.checkLevelsOf(flight.ref()).changesToOwnLevels();
-      }
-    };
+  /** An exact flight is activated at its take-off, and a broad one when its blocks begin. */
+  private boolean isActivated(NoticeRef ref, long nowUs) {
+    FlightAirspace airspace = day.get(ref).airspace();
+    return !onGround.contains(ref)
+        || (airspace.isBroad() && GridBlocks.spanOf(airspace.declared()).startUs() <= nowUs);
   }
 
   private void takeOff(StudiedFlight flight, boolean isAmended) {

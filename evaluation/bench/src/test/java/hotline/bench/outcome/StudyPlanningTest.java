@@ -7,6 +7,7 @@ import hotline.bench.outcome.Arm.Procedure;
 import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.planner.Displacement;
 import java.io.IOException;
@@ -128,6 +129,26 @@ class StudyPlanningTest extends StraightFlights {
     assertThat(collide(day)).isFalse();
     assertThat(day.getLast().waitedS()).isBetween(60L, 330L);
     assertThat(day).extracting(StudiedFlight::moved).containsOnly(Displacement.NONE);
+  }
+
+  /** South's flight crosses 4,000 ft above North's, and is amended during the day. */
+  @Test
+  void broadFlightDoesNotKnowOfAnAmendmentOutsideItsBlocks() {
+    Draw north = draw(1, true, level(0), ACCEPTS, 0, 0);
+    Draw south = draw(2, false, path(0, 0, 24_000, 90, 200, 0), ACCEPTS, 0, 0);
+    DayFlights planned = DayPlanning.plan(List.of(north, south), Procedure.BROAD_READY, LEVELS);
+    DayFlights day = planned.copy();
+    StudiedFlight own = day.all().getFirst();
+    StudiedFlight other = day.all().getLast();
+    FlownRoute raised = own.airspace().moved(new Displacement(4_000, 0)).orElseThrow().flown();
+    assertThat(new TakeOffKnowledge(planned, day, own).areKnownAlong(raised)).isTrue();
+
+    day.makeExact(other.ref());
+
+    var knowledge = new TakeOffKnowledge(planned, day, own);
+    assertThat(knowledge.knowsVolumesOf(other.ref())).isFalse();
+    assertThat(knowledge.areKnownAlong(raised)).isFalse();
+    assertThat(knowledge.areKnownAlong(own.airspace().flown())).isTrue();
   }
 
   /** Each offer is clear of the other declaration, so only an accepted silent offer helps. */
