@@ -45,7 +45,8 @@ final class DayFlights {
   /** The delays that a party's node knows, but for which no flight has been amended. */
   private final Map<NoticeRef, Long> delaysUs = new HashMap<>();
 
-  private final Map<List<ExactVolume>, Extents> extentsByVolumes = new IdentityHashMap<>();
+  private final IdentityHashMap<List<ExactVolume>, Extents> extentsByVolumes =
+      new IdentityHashMap<>();
 
   /** The conflicts between ordinary flights that the officers have been shown. */
   private int conflictCount;
