@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /**
  * Draws days of recorded flights at random times. In each hour, one flight of each party is timed
@@ -84,11 +85,12 @@ final class Days {
 
   /**
    * Returns the flights of a day. Each party spaces its flights as they are planned, so their
-   * delays can still bring them together.
+   * delays can still bring them together. The times are the same in every arm, so they must suit
+   * both the recorded and the divided levels.
    */
-  List<Draw> draw(int day) {
+  List<Draw> draw(int day, DividedLevels levels) {
     var random = new SplittableRandom(seed * 1_000_003 + day);
-    var schedule = new Schedule(random);
+    var schedule = new Schedule(levels, random);
     for (int hour = 0; hour < HOURS; hour++) {
       Pair pair = pairs.get(day * HOURS + hour);
       int number = schedule.draws.size();
@@ -127,9 +129,11 @@ final class Days {
     final List<Draw> draws = new ArrayList<>();
     private final List<FlownFlight> ofNorth = new ArrayList<>();
     private final List<FlownFlight> ofSouth = new ArrayList<>();
+    private final DividedLevels levels;
     private final SplittableRandom random;
 
-    Schedule(SplittableRandom random) {
+    Schedule(DividedLevels levels, SplittableRandom random) {
+      this.levels = levels;
       this.random = random;
     }
 
@@ -152,10 +156,14 @@ final class Days {
       return draw.isNorth() ? ofNorth : ofSouth;
     }
 
-    private static FlownFlight planOf(Draw draw) {
+    private FlownFlight planOf(Draw draw) {
+      var flight = new StudiedFlight(draw);
       return new FlownFlight(
-          new StudiedFlight(draw).ref().entity(),
-          draw.plannedRouteOf(draw.recorded()).volumes(),
+          flight.ref().entity(),
+          Stream.of(draw.recorded(), levels.atOwnLevels(draw.recorded(), flight.party()))
+              .distinct()
+              .flatMap(each -> draw.plannedRouteOf(each).volumes().stream())
+              .toList(),
           FlownFlight.Company.NONE,
           TermsDefaults.SEPARATION.minimaWith(List.of()));
     }

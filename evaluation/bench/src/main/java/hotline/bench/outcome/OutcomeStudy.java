@@ -4,6 +4,8 @@ import hotline.bench.outcome.Arm.Procedure;
 import hotline.bench.outcome.StudiedFlight.Draw;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -72,13 +74,18 @@ public final class OutcomeStudy {
               CompletableFuture.supplyAsync(() -> measure(each, number, levels, arms), threads));
         }
       }
+      for (int i = 0; i < results.size(); i++) {
+        results.get(i).join();
+        System.err.printf(
+            "%tT: %d of %d days%n", LocalTime.now(ZoneOffset.UTC), i + 1, results.size());
+      }
     }
     System.out.print(new StudyReport(results.stream().map(CompletableFuture::join).toList()));
   }
 
   /** Flies one day. Arms that plan alike share their planning, which takes most of the time. */
   static Day measure(Days days, int day, DividedLevels levels, List<Arm> arms) {
-    List<Draw> draws = days.draw(day);
+    List<Draw> draws = days.draw(day, levels);
     Map<Procedure, DayFlights> planned = new HashMap<>();
     Map<Procedure, DayFlights> flown = new HashMap<>();
     Map<Arm, ArmTally> tallies = new EnumMap<>(Arm.class);

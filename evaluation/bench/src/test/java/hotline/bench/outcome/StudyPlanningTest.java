@@ -13,6 +13,7 @@ import hotline.planner.Displacement;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the study declares flights, divides the levels, and lets its officers act. */
@@ -31,14 +32,24 @@ class StudyPlanningTest extends StraightFlights {
 
   @Test
   void ownFlightsAreSpacedAsPlannedAndNotAsFlown() throws IOException {
+    List<RecordedFlight> flights = RecordedFlight.read(SWISS_HOURS);
+    var levels = new DividedLevels(flights);
+    List<Draw> draws = new Days(flights, 1, 1).draw(0, levels);
+    assertSpacedAsPlanned(draws, each -> each);
+    assertSpacedAsPlanned(draws, each -> levels.atOwnLevels(each, "north"));
+  }
+
+  private static void assertSpacedAsPlanned(
+      List<Draw> draws, UnaryOperator<RecordedFlight> variantOf) {
     List<StudiedFlight> north =
-        new Days(RecordedFlight.read(SWISS_HOURS), 1, 1)
-            .draw(0).stream()
-                .filter(Draw::isNorth)
-                .map(each ->
-                    new StudiedFlight(each)
-                        .with(FlightAirspace.exact(each.plannedRouteOf(each.recorded()))))
-                .toList();
+        draws.stream()
+            .filter(Draw::isNorth)
+            .map(each ->
+                new StudiedFlight(each)
+                    .with(
+                        FlightAirspace.exact(
+                            each.plannedRouteOf(variantOf.apply(each.recorded())))))
+            .toList();
     int flownLosses = 0;
     for (int i = 1; i < north.size(); i++) {
       StudiedFlight flight = north.get(i);
