@@ -5,6 +5,7 @@ enum Arm {
   NO_LINE("No line", Procedure.NONE, Watch.NONE),
   EXACT("Exact flights", Procedure.EXACT, Watch.NONE),
   EXACT_READY("Exact flights, Ready", Procedure.EXACT_READY, Watch.NONE),
+  DRIFTING("Exact flights, Ready, up to 2 min off the time", Procedure.DRIFTING, Watch.NONE),
   BROAD_READY("Broad flights, Ready", Procedure.BROAD_READY, Watch.NONE),
   LEVELS("Levels", Procedure.NONE.withLevelsKeptBy(1), Watch.NONE),
   MOST_LEVELS("Levels (90 %)", Procedure.NONE.withLevelsKeptBy(0.9), Watch.NONE),
@@ -34,15 +35,18 @@ enum Arm {
    * @param usesReady whether the officers check each flight before its take-off
    * @param levelKeepingShare the share of the flights that cruise at their party's levels, or 0 if
    *     the levels are not divided
+   * @param drifts whether a flight gains or loses time after its officer has last checked it
    */
-  record Procedure(Disclosure disclosure, boolean usesReady, double levelKeepingShare) {
-    static final Procedure NONE = new Procedure(Disclosure.NOTHING, false, 0);
-    static final Procedure EXACT = new Procedure(Disclosure.EXACT, false, 0);
-    static final Procedure EXACT_READY = new Procedure(Disclosure.EXACT, true, 0);
-    static final Procedure BROAD_READY = new Procedure(Disclosure.BROAD, true, 0);
+  record Procedure(
+      Disclosure disclosure, boolean usesReady, double levelKeepingShare, boolean drifts) {
+    static final Procedure NONE = new Procedure(Disclosure.NOTHING, false, 0, false);
+    static final Procedure EXACT = new Procedure(Disclosure.EXACT, false, 0, false);
+    static final Procedure EXACT_READY = new Procedure(Disclosure.EXACT, true, 0, false);
+    static final Procedure DRIFTING = new Procedure(Disclosure.EXACT, true, 0, true);
+    static final Procedure BROAD_READY = new Procedure(Disclosure.BROAD, true, 0, false);
 
     Procedure withLevelsKeptBy(double share) {
-      return new Procedure(disclosure, usesReady, share);
+      return new Procedure(disclosure, usesReady, share, drifts);
     }
   }
 

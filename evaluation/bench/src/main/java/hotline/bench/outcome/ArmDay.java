@@ -20,9 +20,12 @@ final class ArmDay {
 
   private static final int RUNS_MAX = 8;
 
+  private static final String BY_ADVICE = "caused by advice";
+
   private final Days days;
   private final long seed;
   private final DayFlights day;
+  private final Arm.Procedure procedure;
   private final List<StudiedFlight> flights;
   private final WatchRoom.Setup setup;
   private final ArmTally tally = new ArmTally();
@@ -32,12 +35,13 @@ final class ArmDay {
    *
    * @param seed a seed for the day, which is the same in every arm
    */
-  ArmDay(Days days, long seed, DayFlights day, Arm.Watch watch) {
+  ArmDay(Days days, long seed, DayFlights day, Arm arm) {
+    procedure = arm.procedure;
     this.days = days;
     this.seed = seed;
     this.day = day;
     flights = day.all();
-    setup = new WatchRoom.Setup(watch, day.terms, Premises.BASE);
+    setup = new WatchRoom.Setup(arm.watch, day.terms, Premises.BASE);
   }
 
   ArmTally count(boolean countsSounds) {
@@ -58,7 +62,7 @@ final class ArmDay {
   }
 
   private void countCosts() {
-    tally.add(Sum.CONFLICTS, day.conflictCount());
+    tally.addAll(day.events());
     for (StudiedFlight each : flights) {
       if (each.draw().isOrdinary()) {
         tally.add(Sum.FLIGHTS, 1);
@@ -83,18 +87,26 @@ final class ArmDay {
 
   private void addBetween(DayEncounter encounter, Map<String, Double> weightsByCause) {
     tally.addBetween(weightsByCause);
-    if (!weightsByCause.isEmpty()) {
-      tally.add(encounter.origin() == Origin.DRAWN ? Sum.DRAWN_REMAINING : Sum.NEW_ENCOUNTERS, 1);
+    if (encounter.origin() == Origin.DRAWN) {
+      tally.add(
+          Sum.DRAWN_REMAINING,
+          weightsByCause.keySet().stream().allMatch(BY_ADVICE::equals) ? 0 : 1);
+    } else if (!weightsByCause.isEmpty()) {
+      tally.add(Sum.NEW_ENCOUNTERS, 1);
+      weightsByCause.values().forEach(each -> tally.add(Sum.NEW, each));
     }
   }
 
-  private static String causeInPlanning(DayEncounter encounter) {
+  private String causeInPlanning(DayEncounter encounter) {
     List<StudiedFlight> pair = List.of(encounter.first(), encounter.second());
     String cause;
-    if (!pair.stream().allMatch(StudiedFlight::isDeclared)) {
+    if (procedure.levelKeepingShare() > 0
+        && !pair.stream().allMatch(each -> each.draw().conduct().keepsLevelsUnder(procedure))) {
+      cause = "levels not kept";
+    } else if (!pair.stream().allMatch(StudiedFlight::isDeclared)) {
       cause = "undeclared";
     } else if (pair.stream()
-        .anyMatch(each -> !each.acceptsAnswers() && each.draw().lateMinutes() > 0)) {
+        .anyMatch(each -> !each.acceptsAnswers() && each.draw().lateMinutes() != 0)) {
       cause = "late, and answer not accepted";
     } else if (DayFlights.volumesOf(List.of(encounter.first()))
         .conflictsWith(encounter.second().airspace().declared())) {
@@ -137,7 +149,7 @@ final class ArmDay {
       for (DayEncounter.Caused each : result.caused()) {
         double caused = weight * (each.isCollision() ? 1 : days.collisionShareOfNearPasses);
         if (each.isBetweenParties()) {
-          between.merge("caused by advice", caused, Double::sum);
+          between.merge(BY_ADVICE, caused, Double::sum);
         } else {
           within += caused;
         }
@@ -169,7 +181,7 @@ final class ArmDay {
       WatchRoom.updateBoth(rooms, nowS);
       rooms.forEach(WatchRoom::noteSounds);
     }
-    rooms.forEach(each -> tally.add(Sum.SOUNDS, each.soundCount()));
+    rooms.forEach(each -> tally.add(Sum.WATCH_SOUNDS, each.soundCount()));
     tally.add(Sum.HEARD_FLIGHTS, heard.size());
   }
 }

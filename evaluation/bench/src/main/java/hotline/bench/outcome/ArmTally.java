@@ -14,20 +14,29 @@ final class ArmTally {
     BETWEEN,
     /** The number of encounters, other than the drawn ones, that have added to {@link #BETWEEN}. */
     NEW_ENCOUNTERS,
+    /** The part of {@link #BETWEEN} that comes from those encounters. */
+    NEW,
     WITHIN,
     WITHIN_ENCOUNTERS,
     FLIGHTS,
     CONFLICTS,
+    /** The flights that have waited, once or several times. */
     WAITS,
+    /** The waits, at the end of each of which a reminder sounds. */
+    REMINDERS,
+    /** The flights that have taken off after "No move found" or "Not known". */
+    UNCLEARED,
     WAITED_MINUTES,
     /** The flights whose planned time the planner has changed. */
     RESCHEDULED,
     LEVEL_CHANGES,
     EXACT_FLIGHTS,
     BROAD_FLIGHTS,
+    /** The broad flights whose amendment during the day has hinted at their take-off. */
+    AMENDED_BLOCKS,
     HEARD_FLIGHTS,
-    SOUNDS,
-    /** The wider passes in which a pilot has flown advice. */
+    WATCH_SOUNDS,
+    /** The sampled wider passes in which a pilot has flown advice. */
     ADVISED_PASSES,
     CLOSER_PASSES
   }

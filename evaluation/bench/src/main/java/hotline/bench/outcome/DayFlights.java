@@ -25,12 +25,14 @@ import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The flights of a day as they stand in one arm. It presents them to the product's conflict check
@@ -48,8 +50,10 @@ final class DayFlights {
   private final IdentityHashMap<List<ExactVolume>, Extents> extentsByVolumes =
       new IdentityHashMap<>();
 
-  /** The conflicts between ordinary flights that the officers have been shown. */
-  private int conflictCount;
+  /** The pairs of flights of both parties that an officer has been shown as a conflict. */
+  private final Set<Set<NoticeRef>> conflicts = new HashSet<>();
+
+  private final ArmTally events = new ArmTally();
 
   DayFlights(List<StudiedFlight> all, Terms terms) {
     this.terms = terms;
@@ -67,7 +71,8 @@ final class DayFlights {
   DayFlights copy() {
     var copy = new DayFlights(all(), terms);
     copy.delaysUs.putAll(delaysUs);
-    copy.conflictCount = conflictCount;
+    copy.conflicts.addAll(conflicts);
+    copy.events.addAll(events);
     return copy;
   }
 
@@ -91,17 +96,30 @@ final class DayFlights {
     delaysUs.put(ref, delayUs);
   }
 
-  /** Counts the conflicts of a flight that the officers are shown. */
-  void countConflicts(NoticeRef ref, List<NoticeRef> others) {
-    conflictCount +=
-        (int)
-            others.stream()
-                .filter(each -> get(ref).draw().isOrdinary() && get(each).draw().isOrdinary())
-                .count();
+  /** Notes the conflicts with the other party among the flights that are in a flight's way. */
+  void noteConflicts(NoticeRef ref, List<NoticeRef> inTheWay) {
+    inTheWay.stream()
+        .filter(each -> get(each).isNorth() != get(ref).isNorth())
+        .forEach(each -> conflicts.add(Set.of(ref, each)));
   }
 
-  int conflictCount() {
-    return conflictCount;
+  /** Counts an event of a flight, if that is an ordinary one. */
+  void count(ArmTally.Sum event, StudiedFlight flight) {
+    events.add(event, flight.draw().isOrdinary() ? 1 : 0);
+  }
+
+  /** Returns the counted events, and the conflicts. Each ordinary flight has half of a conflict. */
+  ArmTally events() {
+    var all = new ArmTally();
+    all.addAll(events);
+    all.add(
+        ArmTally.Sum.CONFLICTS,
+        0.5
+            * conflicts.stream()
+                .flatMap(Set::stream)
+                .filter(each -> get(each).draw().isOrdinary())
+                .count());
+    return all;
   }
 
   List<StudiedFlight> declaredBy(boolean isNorth) {
@@ -227,12 +245,17 @@ final class DayFlights {
     FlightAirspace airspace = flight.airspace();
     var terrain =
         TerrainConstraints.of(null, airspace.flown(), null, terms.separation().datumMarginFt());
+    long highestFt = 1_000 * Math.round(flight.flown().highestFt / 1_000);
     return PlannerFlights.toOwnFlight(
         flight.ref(),
         airspace,
         flight.moved(),
         flight.draw().recorded().isApproachOrDeparture(),
         airborneAtUs.isPresent(),
-        new MoveConstraints(terrain.descentMaxFeet(), terrain.climbMaxFeet(), true, airborneAtUs));
+        new MoveConstraints(
+            terrain.descentMaxFeet(),
+            Math.min(terrain.climbMaxFeet(), Math.max(0, Premises.CEILING_FT - highestFt)),
+            true,
+            airborneAtUs));
   }
 }

@@ -10,7 +10,7 @@ import hotline.planner.Planner;
 import java.util.List;
 
 /**
- * The officers of both parties before a day begins. They declare its flights, and apply the
+ * The officers of both parties before a day begins. They declare its flights, and apply all the
  * planner's moves. A broad flight becomes exact only if neither party has a move left.
  */
 final class DayPlanning {
@@ -33,9 +33,9 @@ final class DayPlanning {
   }
 
   private static StudiedFlight declare(Draw draw, Procedure procedure, DividedLevels levels) {
-    var flight = new StudiedFlight(draw);
+    var flight = new StudiedFlight(procedure.drifts() ? draw.withDrift() : draw);
     RecordedFlight variant =
-        draw.conduct().levelLot() < procedure.levelKeepingShare()
+        draw.conduct().keepsLevelsUnder(procedure)
             ? levels.atOwnLevels(draw.recorded(), flight.party())
             : draw.recorded();
     flight = flight.along(variant.path().delayed(draw.takeOffS()));
@@ -51,7 +51,7 @@ final class DayPlanning {
 
   private void resolveAll(boolean areBroad) {
     for (StudiedFlight each : day.declaredBy(true)) {
-      day.countConflicts(each.ref(), day.conflictsOf(each.ref()));
+      day.noteConflicts(each.ref(), day.conflictsOf(each.ref()));
     }
     boolean isClear = resolve(true) || resolve(false);
     for (boolean isNorth : List.of(true, false)) {

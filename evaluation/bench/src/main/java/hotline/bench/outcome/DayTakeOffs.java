@@ -1,10 +1,12 @@
 package hotline.bench.outcome;
 
+import hotline.bench.outcome.ArmTally.Sum;
 import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.GridBlocks;
 import hotline.flight.TakeOffCheck;
+import hotline.flight.TakeOffCheck.Outcome;
 import hotline.line.base.NoticeRef;
 import hotline.line.terms.SeparationTerms;
 import hotline.planner.Displacement;
@@ -46,6 +48,11 @@ final class DayTakeOffs {
               .min(Comparator.comparingLong(StudiedFlight::readyS))
               .orElseThrow());
     }
+    takeOffs.day.all().stream()
+        .filter(each -> each.airspace().isBroad())
+        .filter(each ->
+            !each.airspace().declared().equals(planned.get(each.ref()).airspace().declared()))
+        .forEach(each -> takeOffs.day.count(Sum.AMENDED_BLOCKS, each));
     return takeOffs.day;
   }
 
@@ -92,10 +99,15 @@ final class DayTakeOffs {
               check.findWaitBehind(each -> isActivated(each, departure.nowUs())).orElse(now);
           case NO_KNOWN_CONFLICT, NOT_KNOWN -> now;
         };
+    day.noteConflicts(flight.ref(), answer.inTheWay());
     if (chosen.takeOffUs() > now.takeOffUs()) {
+      day.count(Sum.REMINDERS, flight);
       day.put(
           flight.waiting(chosen.takeOffUs() / 1_000_000 - flight.readyS()).with(chosen.airspace()));
     } else {
+      if (answer.outcome() == Outcome.NO_MOVE || answer.outcome() == Outcome.NOT_KNOWN) {
+        day.count(Sum.UNCLEARED, flight);
+      }
       takeOff(
           flight.after(new Displacement(chosen.feet(), 0), chosen.airspace(), 0), chosen.amends());
     }
@@ -118,15 +130,18 @@ final class DayTakeOffs {
 
   /**
    * Resolves the conflicts of an amended flight by moving it, or else the other flights. If that
-   * fails, the flight is made exact, and then the others are.
+   * fails, the flight is made exact, and then the others are, if their officers accept that.
    */
   private void resolveInFlight(NoticeRef amended, long amendedS) {
     List<NoticeRef> others = day.conflictsOf(amended);
-    day.countConflicts(amended, others);
+    day.noteConflicts(amended, others);
     for (int round = 0; round < 3 && !others.isEmpty(); round++) {
       List<NoticeRef> broad =
           (round == 0 ? List.<NoticeRef>of() : round == 1 ? List.of(amended) : others)
-              .stream().filter(each -> day.get(each).airspace().isBroad()).toList();
+              .stream()
+                  .filter(
+                      each -> day.get(each).airspace().isBroad() && day.get(each).acceptsAnswers())
+                  .toList();
       if (round == 0 || !broad.isEmpty()) {
         broad.forEach(day::makeExact);
         long nowS = amendedS + (round + 2L) * Premises.AMENDING_S;

@@ -117,7 +117,8 @@ final class Days {
         new Conduct(
             random.nextDouble() < Premises.DECLARED_SHARE,
             random.nextDouble() < Premises.ACCEPTED_SHARE,
-            random.nextDouble());
+            random.nextDouble(),
+            random.nextInt(-Premises.DRIFT_MAX_MINUTES, Premises.DRIFT_MAX_MINUTES + 1));
     int lateMinutes = random.nextInt(Premises.DELAY_MAX_MINUTES + 1);
     int lateSeconds = random.nextInt(-30, 30);
     return takeOffS ->

@@ -108,8 +108,8 @@ final class Encounters {
       SplittableRandom random,
       List<DayEncounter> into) {
     int count = second.isDeclared() ? 60 : 60 * (Premises.DELAY_MAX_MINUTES + 1);
-    int earliestS =
-        -30 - (second.isDeclared() ? second.draw().lateSeconds() : second.draw().lateS());
+    int lateS = second.draw().lateS();
+    int earliestS = second.isDeclared() ? -Math.floorMod(lateS + 30, 60) : -(lateS + 30);
     List<StudiedFlight> colliding = new ArrayList<>();
     for (int fromS = earliestS; fromS < earliestS + count; fromS += BATCH_S) {
       if (first.flown().mayCollide(second.flown().delayed(fromS + BATCH_S / 2), BATCH_S / 2)) {

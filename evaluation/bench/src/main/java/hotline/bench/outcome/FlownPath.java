@@ -37,7 +37,7 @@ final class FlownPath {
   private final double[] feet;
   private final double metresPerDegreeEast;
   private final double lowestFt;
-  private final double highestFt;
+  final double highestFt;
 
   FlownPath(long startS, double[] lat, double[] lng, double[] feet) {
     this.startS = startS;
@@ -113,18 +113,21 @@ final class FlownPath {
     return new FlownPath(startS + byS, this);
   }
 
-  /** Returns this path at another level, which is reached at once if the change precedes it. */
+  /**
+   * Returns this path at another level, which is reached at once if the change precedes it. In
+   * flight, the change uses only the part of the usual rate that the recorded one leaves.
+   */
   FlownPath raised(double byFt, long fromS) {
     double[] next = feet.clone();
+    double reachedFt = fromS < startS ? Math.abs(byFt) : 0;
     for (int i = 0; i < next.length; i++) {
-      double reachedFt = fromS < startS ? Math.abs(byFt) : climbedFt(startS + i - fromS);
+      if (i > 0 && startS + i > fromS) {
+        double recordedFt = Math.signum(byFt) * (feet[i] - feet[i - 1]);
+        reachedFt += Math.clamp(Premises.CLIMB_FT_PER_S - recordedFt, 0, Premises.CLIMB_FT_PER_S);
+      }
       next[i] += Math.clamp(byFt, -reachedFt, reachedFt);
     }
     return new FlownPath(startS, lat, lng, next);
-  }
-
-  private static double climbedFt(long seconds) {
-    return Math.max(0, seconds) * Premises.CLIMB_FT_PER_S;
   }
 
   /**

@@ -93,11 +93,12 @@ public final class OutcomeStudy {
       Procedure procedure = arm.procedure;
       DayFlights plans =
           planned.computeIfAbsent(
-              new Procedure(procedure.disclosure(), false, procedure.levelKeepingShare()),
+              new Procedure(
+                  procedure.disclosure(), false, procedure.levelKeepingShare(), procedure.drifts()),
               each -> DayPlanning.plan(draws, each, levels));
       DayFlights flights =
           flown.computeIfAbsent(procedure, each -> DayTakeOffs.run(plans, each.usesReady()));
-      var count = new ArmDay(days, days.seed * 1_000_033 + day, flights, arm.watch);
+      var count = new ArmDay(days, days.seed * 1_000_033 + day, flights, arm);
       tallies.put(arm, count.count(day % HEARD_DAYS_STEP == 0));
     }
     return new Day(days.seed, tallies);

@@ -24,6 +24,12 @@ record Premises(int toPilotS, double followedShare) {
    */
   static final int DELAY_MAX_MINUTES = 10;
 
+  /** In one arm, a flight then gains or loses up to this many minutes, which nobody notices. */
+  static final int DRIFT_MAX_MINUTES = 2;
+
+  /** No move lifts a flight above this level. */
+  static final int CEILING_FT = 41_000;
+
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
   static final int AMENDING_S = 30;
 

@@ -19,12 +19,18 @@ record RiskRatio(double value, Optional<Interval> interval) {
 
   /**
    * Estimates the ratio from independent days. The interval comes from the spread between the days,
-   * on a logarithmic scale. It is omitted if a few days make up most of the near collisions.
+   * on a logarithmic scale.
+   *
+   * <p>Near collisions that were found by chance are rare, and differ widely in their weights. The
+   * interval is therefore omitted unless they are spread over enough days, because the heaviest
+   * ones may otherwise be missing altogether.
+   *
+   * @param byChance the part of each day's near collisions that was not drawn
    */
-  static RiskRatio of(double[] days, double[] withoutLine) {
+  static RiskRatio of(double[] days, double[] byChance, double[] withoutLine) {
     double sum = Arrays.stream(days).sum();
     double value = sum / Arrays.stream(withoutLine).sum();
-    if (sum * sum <= EFFECTIVE_DAYS_MIN * Arrays.stream(days).map(each -> each * each).sum()) {
+    if (!isSpread(byChance) || !isSpread(withoutLine)) {
       return new RiskRatio(value, Optional.empty());
     }
     double squares =
@@ -33,5 +39,10 @@ record RiskRatio(double value, Optional<Interval> interval) {
             .sum();
     double factor = Math.exp(Z_95 * Math.sqrt(squares * days.length / (days.length - 1)) / sum);
     return new RiskRatio(value, Optional.of(new Interval(value / factor, value * factor)));
+  }
+
+  private static boolean isSpread(double[] days) {
+    double sum = Arrays.stream(days).sum();
+    return sum * sum > EFFECTIVE_DAYS_MIN * Arrays.stream(days).map(each -> each * each).sum();
   }
 }

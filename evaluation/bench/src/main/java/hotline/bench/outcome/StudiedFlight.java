@@ -22,8 +22,9 @@ record StudiedFlight(
    * What has been drawn for a flight, which is the same in every arm.
    *
    * @param address its transponder address, which is unique within the day
-   * @param lateMinutes the delay at take-off, to the nearest minute
-   * @param lateSeconds the rest of that delay, from -30 to 29. No officer acts on it.
+   * @param lateMinutes the delay that the officer learns at the take-off
+   * @param lateSeconds the rest of the delay, on which no officer acts. Without a drift, it is from
+   *     -30 to 29.
    * @param pair the number of the drawn near collision to which it belongs, or -1
    */
   record Draw(
@@ -38,6 +39,20 @@ record StudiedFlight(
     /** Returns the flight as it is flown without a line. */
     FlownPath path() {
       return recorded.path().delayed(takeOffS);
+    }
+
+    /** Returns this flight with the same plan and path, of whose delay a drift is a part. */
+    Draw withDrift() {
+      int minutes = conduct.driftMinutes();
+      return new Draw(
+          recorded,
+          address,
+          isNorth,
+          conduct,
+          takeOffS,
+          lateMinutes - minutes,
+          lateSeconds + 60 * minutes,
+          pair);
     }
 
     int lateS() {
@@ -59,14 +74,19 @@ record StudiedFlight(
   }
 
   /**
-   * How the people who handle a flight behave.
+   * How a flight and its officer behave.
    *
    * @param acceptsAnswers whether its officer accepts the answers of <em>Ready</em>, the offer for
    *     a late flight, and the moves after the day has begun. One draw decides all of them.
    * @param levelLot a number from 0 to 1. The flight keeps its party's levels if the share of such
    *     flights exceeds it.
+   * @param driftMinutes the time that it loses unnoticed, in the arm in which flights drift
    */
-  record Conduct(boolean isDeclared, boolean acceptsAnswers, double levelLot) {}
+  record Conduct(boolean isDeclared, boolean acceptsAnswers, double levelLot, int driftMinutes) {
+    boolean keepsLevelsUnder(Arm.Procedure procedure) {
+      return levelLot < procedure.levelKeepingShare();
+    }
+  }
 
   StudiedFlight(Draw draw) {
     this(draw, draw.path(), FlightAirspace.UNKNOWN, Displacement.NONE, 0);

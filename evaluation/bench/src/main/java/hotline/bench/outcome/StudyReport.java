@@ -2,6 +2,7 @@ package hotline.bench.outcome;
 
 import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.OutcomeStudy.Day;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,12 +21,16 @@ final class StudyReport {
   @Override
   public String toString() {
     return table(
-            "Between | 95 % | Drawn | Remain | New | Within | 95 % | Encounters | Each seed",
+            "Between | 95 % | Drawn | Remain | New | Their part | Largest part of a day"
+                + " | Within | 95 % | Encounters | Each seed",
             this::risksOf)
         + table(
-            "Conflicts a flight | Rescheduled | Wait | Minutes a wait | Other level | Exact | Broad"
-                + " | Sounds a flight | Heard flights | Advised passes | Closer",
+            "Conflicts a flight | Rescheduled | Wait | Minutes a wait | Reminders a flight"
+                + " | Not cleared | Other level | Exact | Broad | Blocks amended",
             this::costsOf)
+        + table(
+            "Sounds of the watch a flight | Flights heard | Advised passes | Closer",
+            this::soundsOf)
         + table("Causes between the parties", this::causesOf)
         + "%nWithout a line, there are %.2f near collisions within the parties for each between them.%n"
             .formatted(totalOf(Arm.NO_LINE).ratio(Sum.WITHIN, Sum.DRAWN));
@@ -56,12 +61,14 @@ final class StudyReport {
             .map(seed -> flown.stream().filter(each -> each.seed() == seed).toList())
             .map(each -> "%.3f".formatted(ratioOf(each, arm, Sum.BETWEEN).value()))
             .collect(Collectors.joining(", "));
-    return "%s | %.0f | %.0f | %.0f | %s | %.0f | %s"
+    return "%s | %.0f | %.0f | %.0f | %.3f | %.3f | %s | %.0f | %s"
         .formatted(
             format(ratioOf(flown, arm, Sum.BETWEEN), arm),
             total.get(Sum.DRAWN),
             total.get(Sum.DRAWN_REMAINING),
             total.get(Sum.NEW_ENCOUNTERS),
+            total.ratio(Sum.NEW, Sum.DRAWN),
+            Arrays.stream(sumsOf(flown, arm, Sum.NEW)).max().orElseThrow() / total.get(Sum.DRAWN),
             format(ratioOf(flown, arm, Sum.WITHIN), arm),
             total.get(Sum.WITHIN_ENCOUNTERS),
             bySeed);
@@ -84,19 +91,31 @@ final class StudyReport {
 
   private String costsOf(Arm arm) {
     ArmTally total = totalOf(arm);
-    return "%.2f | %.1f %% | %.1f %% | %.1f | %.1f %% | %.1f %% | %.1f %% | %.2f | %.0f | %.0f | %.0f"
-        .formatted(
-            total.ratio(Sum.CONFLICTS, Sum.FLIGHTS),
-            100 * total.ratio(Sum.RESCHEDULED, Sum.FLIGHTS),
-            100 * total.ratio(Sum.WAITS, Sum.FLIGHTS),
-            total.ratio(Sum.WAITED_MINUTES, Sum.WAITS),
-            100 * total.ratio(Sum.LEVEL_CHANGES, Sum.FLIGHTS),
-            100 * total.ratio(Sum.EXACT_FLIGHTS, Sum.FLIGHTS),
-            100 * total.ratio(Sum.BROAD_FLIGHTS, Sum.FLIGHTS),
-            total.ratio(Sum.SOUNDS, Sum.HEARD_FLIGHTS),
-            total.get(Sum.HEARD_FLIGHTS),
-            total.get(Sum.ADVISED_PASSES),
-            total.get(Sum.CLOSER_PASSES));
+    Function<Sum, String> share = each -> "%.1f %%".formatted(100 * total.ratio(each, Sum.FLIGHTS));
+    return String.join(
+        " | ",
+        "%.2f".formatted(total.ratio(Sum.CONFLICTS, Sum.FLIGHTS)),
+        share.apply(Sum.RESCHEDULED),
+        share.apply(Sum.WAITS),
+        "%.1f".formatted(total.ratio(Sum.WAITED_MINUTES, Sum.WAITS)),
+        "%.2f".formatted(total.ratio(Sum.REMINDERS, Sum.FLIGHTS)),
+        share.apply(Sum.UNCLEARED),
+        share.apply(Sum.LEVEL_CHANGES),
+        share.apply(Sum.EXACT_FLIGHTS),
+        share.apply(Sum.BROAD_FLIGHTS),
+        share.apply(Sum.AMENDED_BLOCKS));
+  }
+
+  private String soundsOf(Arm arm) {
+    ArmTally total = totalOf(arm);
+    return !arm.isWatched()
+        ? " | | | "
+        : "%.2f | %.0f | %.0f | %.0f"
+            .formatted(
+                total.ratio(Sum.WATCH_SOUNDS, Sum.HEARD_FLIGHTS),
+                total.get(Sum.HEARD_FLIGHTS),
+                total.get(Sum.ADVISED_PASSES),
+                total.get(Sum.CLOSER_PASSES));
   }
 
   /** Returns the part of the risk ratio that each cause has, the largest first. */
@@ -123,8 +142,13 @@ final class StudyReport {
 
   private static RiskRatio ratioOf(List<Day> days, Arm arm, Sum sum) {
     return RiskRatio.of(
-        days.stream().mapToDouble(each -> tallyOf(each, arm).get(sum)).toArray(),
-        days.stream().mapToDouble(each -> tallyOf(each, Arm.NO_LINE).get(sum)).toArray());
+        sumsOf(days, arm, sum),
+        sumsOf(days, arm, sum == Sum.BETWEEN ? Sum.NEW : sum),
+        sumsOf(days, Arm.NO_LINE, sum));
+  }
+
+  private static double[] sumsOf(List<Day> days, Arm arm, Sum sum) {
+    return days.stream().mapToDouble(each -> tallyOf(each, arm).get(sum)).toArray();
   }
 
   private static ArmTally tallyOf(Day day, Arm arm) {

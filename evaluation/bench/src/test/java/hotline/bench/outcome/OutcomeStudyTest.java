@@ -38,6 +38,6 @@ class OutcomeStudyTest {
                 .as(arm.title)
                 .isLessThanOrEqualTo(limits.getOrDefault(arm, Days.HOURS)));
     assertThat(new StudyReport(List.of(day)).toString())
-        .contains("| No line | 1.000 | too few | 25 | 25 | 0 | 1.000 |");
+        .contains("| No line | 1.000 | too few | 25 | 25 | 0 |");
   }
 }

@@ -16,9 +16,9 @@ abstract class StraightFlights {
   static final int DURATION_S = 600;
   static final int MIDDLE_S = 300;
   static final Premises ALL_FOLLOW = new Premises(60, 1);
-  static final Conduct ACCEPTS = new Conduct(true, true, 0);
-  static final Conduct IGNORES = new Conduct(true, false, 0);
-  static final Conduct UNDECLARED = new Conduct(false, true, 0);
+  static final Conduct ACCEPTS = new Conduct(true, true, 0, 0);
+  static final Conduct IGNORES = new Conduct(true, false, 0, 0);
+  static final Conduct UNDECLARED = new Conduct(false, true, 0, 0);
   static final DividedLevels LEVELS = new DividedLevels(List.of(new RecordedFlight(0, level(0))));
 
   static DayEncounter.Result fly(DayEncounter encounter, Premises premises) {

@@ -97,7 +97,7 @@ class StudyPartsTest extends StraightFlights {
     for (int study = 0; study < 400; study++) {
       var days = new double[100];
       Arrays.setAll(days, _ -> random.nextInt(11) + (random.nextInt(4) == 0 ? 18 : 0));
-      RiskRatio.Interval interval = RiskRatio.of(days, withoutLine).interval().orElseThrow();
+      RiskRatio.Interval interval = RiskRatio.of(days, days, withoutLine).interval().orElseThrow();
       covered += interval.low() <= 9.5 / 25 && 9.5 / 25 <= interval.high() ? 1 : 0;
     }
     assertThat(covered).isBetween(368, 392);
@@ -108,11 +108,11 @@ class StudyPartsTest extends StraightFlights {
     var withoutLine = new double[100];
     Arrays.fill(withoutLine, 25);
     var days = new double[100];
-    assertThat(RiskRatio.of(days, withoutLine)).isEqualTo(new RiskRatio(0, Optional.empty()));
+    assertThat(RiskRatio.of(days, days, withoutLine)).isEqualTo(new RiskRatio(0, Optional.empty()));
     Arrays.fill(days, 0, 30, 1);
-    assertThat(RiskRatio.of(days, withoutLine).interval()).isPresent();
+    assertThat(RiskRatio.of(days, days, withoutLine).interval()).isPresent();
     days[30] = 18;
-    assertThat(RiskRatio.of(days, withoutLine).interval()).isEmpty();
+    assertThat(RiskRatio.of(days, days, withoutLine).interval()).isEmpty();
   }
 
   @Test

@@ -98,7 +98,8 @@ class StudyPlanningTest extends StraightFlights {
 
   @Test
   void flightThatDoesNotKeepTheLevelsStaysAtItsRecordedOne() {
-    Draw draw = draw(3, true, path(0, 0, 35_000, 90, 200, 0), new Conduct(true, true, 0.95), 0, -1);
+    Draw draw =
+        draw(3, true, path(0, 0, 35_000, 90, 200, 0), new Conduct(true, true, 0.95, 0), 0, -1);
     assertThat(flown(Procedure.BROAD_READY.withLevelsKeptBy(0.9), draw))
         .noneMatch(StudiedFlight::changesLevel);
     assertThat(flown(LEVELS_ONLY, draw)).allMatch(StudiedFlight::changesLevel);
