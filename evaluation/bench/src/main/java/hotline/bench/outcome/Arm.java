@@ -61,7 +61,10 @@ enum Arm {
   }
 
   final String title;
+
+  @SuppressWarnings("ImmutableEnumChecker") // The record has only immutable components.
   final Procedure procedure;
+
   final Watch watch;
 
   Arm(String title, Procedure procedure, Watch watch) {
