@@ -62,7 +62,7 @@ class StudySituationsTest extends StraightFlights {
     assertThat(separated(day)).isTrue();
     assertThat(day)
         .anyMatch(each -> each.waitedS() > 0)
-        .allMatch(each -> each.airspace().flown().sortie().startUs() == each.readyS() * 1_000_000);
+        .allMatch(each -> each.airspace().flown().startUs() == each.readyS() * 1_000_000);
   }
 
   @Test
