@@ -179,14 +179,21 @@ public final class TakeOffCheck<K> {
   /**
    * Returns the shortest wait that clears the flights that are already flying. It is the last
    * resort for the outcome {@link Outcome#NO_MOVE}. At a busy airfield, the plans of flights on the
-   * ground can leave no gap at all, although those flights can still wait in their turn.
+   * ground can leave no gap at all, although those flights can still wait in their turn. The
+   * wait may leave a conflict with such a flight, but it creates none.
    *
    * @return empty if no such flight is in the way, or if no wait clears them
    */
   public Optional<Option> findWaitBehind(Predicate<K> isFlying) {
     return flightsInTheWay().stream().anyMatch(isFlying)
-        ? among(isFlying).findShortestWait()
+        ? behind(isFlying).findShortestWait()
         : Optional.empty();
+  }
+
+  /** Returns this check without the flights on the ground that are in the way of a take-off now. */
+  public TakeOffCheck<K> behind(Predicate<K> isFlying) {
+    List<K> inTheWay = flightsInTheWay();
+    return among(each -> isFlying.test(each) || !inTheWay.contains(each));
   }
 
   /** Returns this check against only some of the flights. */

@@ -148,23 +148,40 @@ class TakeOffCheckTest {
     assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NO_MOVE);
   }
 
-  /** South crosses the route every two minutes, and only its first two flights have left. */
+  /** One of South's flights is flying, and another plans to fill the route for an hour. */
   @Test
   void flightWithoutAGapWaitsBehindThoseThatAreFlying() {
     isLevelLocked = true;
-    List<Leg> legs =
-        LongStream.range(0, 10).mapToObj(i -> new Leg(0, 0, 0, 15_000, 360 + 120 * i)).toList();
-    legs.forEach(this::southFlies);
+    var flying = new Leg(0, 0, 0, 15_000, 360);
+    southFlies(flying);
+    others.add(
+        new OtherFlight<>(
+            "planned",
+            LongStream.range(0, 30)
+                .mapToObj(i -> new Leg(0, 0, 0, 15_000, 360 + 120 * i).exact().declared())
+                .flatMap(each -> PlannerFlights.toFlightVolumes(each).stream())
+                .toList()));
     TakeOffCheck<String> check = newCheck(READY.exact(), 60);
     assertThat(check.answer().outcome()).isEqualTo(Outcome.NO_MOVE);
 
-    Option wait = check.findWaitBehind(List.of("south0", "south1")::contains).orElseThrow();
+    Option wait = check.findWaitBehind("south0"::equals).orElseThrow();
 
     Leg accepted = READY.moved((wait.takeOffUs() - us(60)) / SECOND_US, 0);
-    assertThat(legs.subList(0, 2)).noneMatch(accepted::comesWithinMinimaOf);
-    assertThat(check.freeOption(wait.takeOffUs(), 0)).isEmpty();
-    assertThat(check.findWaitBehind("south9"::equals)).as("none in the way now").isEmpty();
+    assertThat(accepted.comesWithinMinimaOf(flying)).isFalse();
+    assertThat(check.findWaitBehind(_ -> false)).as("none is flying").isEmpty();
     assertThat(check.findWaitBehind(_ -> true)).as("no gap").isEmpty();
+  }
+
+  /** South crosses the route every two minutes, and only its first flight has left. */
+  @Test
+  void waitBehindFlyingAircraftCreatesNoConflictWithAFlightOnTheGround() {
+    isLevelLocked = true;
+    LongStream.range(0, 10).forEach(i -> southFlies(new Leg(0, 0, 0, 15_000, 360 + 120 * i)));
+    TakeOffCheck<String> check = newCheck(READY.exact(), 60);
+
+    assertThat(check.among("south0"::equals).freeOption(us(420), 0)).isPresent();
+    assertThat(check.behind("south0"::equals).freeOption(us(420), 0)).isEmpty();
+    assertThat(check.findWaitBehind("south0"::equals)).isEmpty();
   }
 
   @Test

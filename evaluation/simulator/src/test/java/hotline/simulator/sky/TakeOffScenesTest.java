@@ -163,7 +163,7 @@ class TakeOffScenesTest extends LateRouteScenes {
     southDeclares(CROSSING.between(0, 40_000).from(0).until(500));
     scene.playUntil(0);
     String flying = scene.south.api().notices().notices(false).getFirst().entity();
-    southDeclares(CROSSING.between(0, 40_000).from(500).until(7_200));
+    southDeclares(CROSSING.between(0, 40_000).from(1).until(7_200));
     String flight = northDeclares(northbound(0, 40));
     scene.playUntil(1);
     assertThat(ready(flight).options()).as("all are on the ground").isEmpty();

@@ -193,7 +193,7 @@ public final class TakeOffService {
     Optional<Departure.Option> option;
     if (chosen.choice() == TakeOffChoice.WAIT) {
       option =
-          (shown.result() == TakeOffResult.NO_MOVE ? check.among(survey::isFlying) : check)
+          (shown.result() == TakeOffResult.NO_MOVE ? check.behind(survey::isFlying) : check)
               .freeOption(Micros.fromInstant(chosen.at()), 0)
               .filter(each -> each.takeOffUs() > survey.now.takeOffUs());
     } else if (chosen.choice() == TakeOffChoice.NOW
