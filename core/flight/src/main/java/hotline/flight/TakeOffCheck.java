@@ -179,8 +179,8 @@ public final class TakeOffCheck<K> {
   /**
    * Returns the shortest wait that clears the flights that are already flying. It is the last
    * resort for the outcome {@link Outcome#NO_MOVE}. At a busy airfield, the plans of flights on the
-   * ground can leave no gap at all, although those flights can still wait in their turn. The
-   * wait may leave a conflict with such a flight, but it creates none.
+   * ground can leave no gap at all, although those flights can still wait in their turn. The wait
+   * may leave a conflict with such a flight, but it creates none.
    *
    * @return empty if no such flight is in the way, or if no wait clears them
    */

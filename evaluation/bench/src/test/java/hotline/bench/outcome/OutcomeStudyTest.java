@@ -15,10 +15,7 @@ class OutcomeStudyTest {
   /** The sounds are not counted on this day. */
   private static final int DAY = 1;
 
-  /**
-   * Only the drawn near collisions are counted. At the rates in the manual, a day exceeds each
-   * limit with a probability of under 2 %.
-   */
+  /** Only the drawn near collisions are counted, because a day has too few new ones. */
   @Test
   void lineAndWatchPreventNearCollisions() throws IOException {
     Map<Arm, Integer> limits =
