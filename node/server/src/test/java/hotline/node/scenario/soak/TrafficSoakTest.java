@@ -44,8 +44,10 @@ class TrafficSoakTest {
           "private.db/flown_by",
           "private.db/given",
           "private.db/opened",
+          "private.db/opened_checksum",
           "private.db/own_notice",
           "private.db/own_volume",
+          "private.db/own_volume_checksum",
           "tracks.db/picture");
 
   /**
