@@ -31,6 +31,7 @@ record TwoNodeDriver(Map<String, Node> nodes) {
 
   /** The limit against hangs. It allows for one plan over the 120 sorties of the long suite. */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
+
   private static final String MARKER_FLIGHT_LABEL = "MARKER";
 
   LineApi api(String party) {
