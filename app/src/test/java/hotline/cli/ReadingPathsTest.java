@@ -123,7 +123,10 @@ class ReadingPathsTest {
         .isEmpty();
   }
 
-  /** Returns whether a label is a text with its placeholders filled, and not mostly filling. */
+  /**
+   * Returns whether a label matches a text with placeholders. The fixed words must make up a third
+   * of the label, because a text that is mostly placeholders would match any label.
+   */
   private static boolean isInstanceOf(String label, String text) {
     int fixedLength = PLACEHOLDER_PATTERN.matcher(text).replaceAll("").length();
     return fixedLength * 3 >= label.length() && patternOf(text).matcher(label).matches();

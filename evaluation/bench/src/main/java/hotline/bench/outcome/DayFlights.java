@@ -108,7 +108,7 @@ final class DayFlights {
     events.add(event, flight.draw().isOrdinary() ? 1 : 0);
   }
 
-  /** Returns the counted events, and the conflicts. Each ordinary flight has half of a conflict. */
+  /** Returns the counted events and conflicts. A conflict counts half for each ordinary flight. */
   ArmTally events() {
     var all = new ArmTally();
     all.addAll(events);

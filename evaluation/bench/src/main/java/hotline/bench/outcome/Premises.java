@@ -33,7 +33,7 @@ record Premises(int toPilotS, double followedShare) {
   /** The time that an officer needs to shift a late flight, and again for each round of moves. */
   static final int AMENDING_S = 30;
 
-  /** The number of each party's flights. It times them so that their plans do not conflict. */
+  /** The hourly number of flights of each party, which spaces them so that they do not conflict. */
   static final int FLIGHTS_PER_HOUR = 10;
 
   /** Below this pressure altitude, a recorded flight belongs to an airfield and is not flown. */

@@ -40,7 +40,7 @@ abstract class StraightFlights {
     return all;
   }
 
-  /** Returns some flights after their planning and their take-offs. */
+  /** Plans the given flights under a procedure, and returns them as they are flown. */
   static List<StudiedFlight> flown(Procedure procedure, Draw... draws) {
     return DayTakeOffs.run(
             DayPlanning.plan(List.of(draws), procedure, LEVELS), procedure.usesReady())

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 record TwoNodeDriver(Map<String, Node> nodes) {
   static final List<String> PARTY_NAMES = List.of("north", "south");
 
-  /** The limit against hangs. It allows for one plan over the 120 sorties of the long suite. */
+  /** The timeout of each wait. It leaves time to plan the 120 sorties of the long suite. */
   private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
   private static final String MARKER_FLIGHT_LABEL = "MARKER";

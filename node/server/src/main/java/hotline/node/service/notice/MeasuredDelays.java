@@ -192,8 +192,7 @@ final class MeasuredDelays {
         earlier != null && earlier.flight.entity().equals(flight.entity()) ? earlier : null;
     Itinerary itinerary = itineraryOf(flight, airspace);
     // After its route, the aircraft of a broad flight may circle anywhere in its blocks. Passing
-    // the
-    // last leg again must not shift the route, which the aircraft would then seem to leave.
+    // the last leg again must not shift the route, which the aircraft would then seem to leave.
     if (known != null && airspace.isBroad() && itinerary.isAtEnd(known.progress, known.foundUs)) {
       return Optional.of(known);
     }
