@@ -33,6 +33,7 @@ import hotline.node.witness.LineWitness;
 import hotline.record.note.Note;
 import hotline.record.proof.Policy;
 import hotline.testkit.GateTest;
+import hotline.testkit.LiveFolder;
 import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -285,10 +286,10 @@ class ObserverAndWitnessNodesTest {
   private static void assertStoresOnlyCheckpoints(Path dataFolder) throws IOException {
     assertThat(dataFolder.resolve("record")).doesNotExist();
     assertThat(dataFolder.resolve("outcomes")).doesNotExist();
-    List<Path> states = new ArrayList<>();
-    try (Stream<Path> paths = Files.walk(dataFolder.resolve("witness"))) {
-      paths.filter(each -> each.endsWith("checkpoint")).forEach(states::add);
-    }
+    List<Path> states =
+        LiveFolder.files(dataFolder.resolve("witness")).stream()
+            .filter(each -> each.endsWith("checkpoint"))
+            .toList();
     assertThat(states).hasSize(2);
     for (Path state : states) {
       assertThat(Note.parse(Files.readAllBytes(state)).asOptional()).isPresent();

@@ -24,9 +24,9 @@ import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LiveFolder;
 import hotline.testkit.LongTest;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -190,13 +190,11 @@ class FlightPlanImportTest {
     assertThat(entered("HAWK1").where()).contains("47.1833N 7.9000E", "47.2000N 7.6000E");
     assertThat(first.toString() + answered).doesNotContain("PRIVATE");
     assertThat(questions(review(plan + "\n"))).as("another file").contains("point-WIL");
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path each : files.filter(Files::isRegularFile).toList()) {
-        assertThat(new String(Files.readAllBytes(each), ISO_8859_1).contains("PRIVATE STRIP"))
-            .as("%s", each)
-            .isFalse();
-      }
-    }
+    LiveFolder.contents(folder)
+        .forEach((file, bytes) ->
+            assertThat(new String(bytes, ISO_8859_1).contains("PRIVATE STRIP"))
+                .as("%s", file)
+                .isFalse());
   }
 
   @Test

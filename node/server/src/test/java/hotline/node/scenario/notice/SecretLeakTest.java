@@ -26,6 +26,7 @@ import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.GateTest;
+import hotline.testkit.LiveFolder;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -281,11 +282,8 @@ class SecretLeakTest {
   private static CanaryScanner.ScanResult scanFolder(CanaryScanner scanner, Path root)
       throws IOException {
     CanaryScanner.ScanResult found = new CanaryScanner.ScanResult();
-    try (Stream<Path> files = Files.walk(root)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        scanner.scan(file, root.relativize(file).toString(), found);
-      }
-    }
+    LiveFolder.contents(root)
+        .forEach((file, bytes) -> scanner.scan(bytes, root.relativize(file).toString(), found));
     return found;
   }
 

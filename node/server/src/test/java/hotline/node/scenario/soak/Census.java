@@ -3,6 +3,7 @@ package hotline.node.scenario.soak;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import hotline.node.base.BoundedMap;
 import hotline.node.store.NodeDatabase;
+import hotline.testkit.LiveFolder;
 import java.io.IOException;
 import java.io.ObjectOutputStream;
 import java.io.OutputStream;
@@ -56,8 +57,8 @@ final class Census {
   /** Counts the rows of every table of every database in a data folder. */
   static SortedMap<String, Long> rows(Path data) throws IOException, SQLException {
     SortedMap<String, Long> counts = new TreeMap<>();
-    try (Stream<Path> files = Files.walk(data)) {
-      for (Path file : files.filter(each -> each.toString().endsWith(".db")).toList()) {
+    for (Path file : LiveFolder.files(data)) {
+      if (file.toString().endsWith(".db")) {
         try (Connection connection = NodeDatabase.Opener.FILE_OPENER.open(file)) {
           for (String table :
               query(connection, "SELECT name FROM sqlite_schema WHERE type = 'table'")) {

@@ -28,6 +28,7 @@ import hotline.node.scenario.CanaryScanner;
 import hotline.node.scenario.ThreeNodes;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.LiveFolder;
 import hotline.testkit.LongTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -39,7 +40,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -268,11 +268,8 @@ class OwnTrafficTest {
     assertThat(sentBytes.length).isGreaterThan(1_000);
     Path file = Files.write(folder.resolve("sent"), sentBytes);
     scanner.scan(file, "sent", found);
-    try (Stream<Path> files = Files.walk(line.dataFolder(SOUTH))) {
-      for (Path each : files.filter(Files::isRegularFile).toList()) {
-        scanner.scan(each, each.toString(), found);
-      }
-    }
+    LiveFolder.contents(line.dataFolder(SOUTH))
+        .forEach((each, bytes) -> scanner.scan(bytes, each.toString(), found));
     assertThat(found.canaryNames()).as(found.toString()).isEmpty();
     CanaryScanner.ScanResult control = new CanaryScanner.ScanResult();
     scanner.scan(folder.resolve("flight.csv"), "flight.csv", control);
