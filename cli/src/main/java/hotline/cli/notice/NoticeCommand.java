@@ -266,16 +266,7 @@ public final class NoticeCommand extends TakeOffCommands {
       @Mixin VersionOption version,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
-      @Option(
-              names = "--feet",
-              paramLabel = "±N",
-              description = "Feet to move up, or down if negative.")
-          @Nullable Long feet,
-      @Option(
-              names = "--seconds",
-              paramLabel = "±N",
-              description = "Seconds to move later, or earlier if negative.")
-          @Nullable Long seconds,
+      @Mixin MoveOptions move,
       @Option(
               names = "--find",
               description = "Use the smallest shift that clears the notice's conflicts.")
@@ -285,7 +276,7 @@ public final class NoticeCommand extends TakeOffCommands {
               paramLabel = "MESSAGE",
               description = "The CONFLICT message that this answers.")
           @Nullable String answers) {
-    if (find == (feet != null || seconds != null)) {
+    if (find == move.isGiven()) {
       throw node.usageError("Give --feet, --seconds or both, or else --find.");
     }
     return node.submit(line -> {
@@ -293,7 +284,7 @@ public final class NoticeCommand extends TakeOffCommands {
       NoticeRequest.Shift shift =
           find
               ? requireShift(line, entity)
-              : new NoticeRequest.Shift(entity, feet, seconds, answers);
+              : new NoticeRequest.Shift(entity, move.feet, move.seconds, answers);
       return new NoticeRequest.Shift(
           entity,
           shift.verticalFeet(),

@@ -18,10 +18,8 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code hotline notice} commands for a flight that is about to take off. */
@@ -78,24 +76,15 @@ abstract class TakeOffCommands extends GuidanceCommands {
       @Mixin VersionOption version,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
-      @Option(
-              names = "--feet",
-              paramLabel = "±N",
-              description = "Feet to move up, or down if negative.")
-          @Nullable Long feet,
-      @Option(
-              names = "--seconds",
-              paramLabel = "±N",
-              description = "Seconds to move later, or earlier if negative.")
-          @Nullable Long seconds) {
-    if (feet == null && seconds == null) {
+      @Mixin MoveOptions move) {
+    if (!move.isGiven()) {
       throw node.usageError("Give --feet, --seconds or both.");
     }
     return node.submit(line ->
         new NoticeRequest.Reschedule(
             NoticeCommand.findNotice(line, reference).entity(),
-            feet,
-            seconds,
+            move.feet,
+            move.seconds,
             null,
             version.expectedVersion));
   }
