@@ -18,21 +18,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the amendments of this party's notices take turns. This class is thread-safe. */
 public final class AmendmentTurns {
   /**
-   * The maximum number of times that a move is submitted if it is refused as stale, that is, as
-   * based on an outdated copy of the record. Since version 2 of the rules, two attempts are always
-   * enough.
+   * The maximum number of times that a statement about a notice is submitted if it is refused as
+   * stale, that is, as based on an outdated copy of the record. Repeated refusals occur under
+   * version 1 of the rules.
    */
   public static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
 
-  /** How long a move waits for the moves of other flights to be checked and recorded. */
+  /** How long a move waits for the moves of other flights to be recorded. */
   private static final Duration MOVE_WAIT_MAX = Duration.ofSeconds(30);
 
   private final ServiceContext context;
@@ -42,6 +45,9 @@ public final class AmendmentTurns {
   private final Set<EntityId> noticesBeingAmended = ConcurrentHashMap.newKeySet();
 
   private final Lock moveLock = new ReentrantLock(true);
+
+  /** The number of checked moves whose submission has finished. */
+  private final AtomicLong moveCount = new AtomicLong();
 
   AmendmentTurns(ServiceContext context, NoticeService noticeService) {
     this.context = context;
@@ -81,25 +87,50 @@ public final class AmendmentTurns {
   }
 
   /**
-   * Amends a notice with a function that first checks the move, and calls it again if the amendment
-   * is refused as stale. Such moves take turns, because two that were checked at the same time
-   * could both take the same free airspace.
+   * Amends a notice with a function that checks the move, and then submits it in its {@link Turn}.
+   * The function is called again if the amendment is refused as stale, or if another move has been
+   * submitted during the check, because both could have chosen the same free airspace.
    */
   public Reply moveNotice(
-      String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> move) {
-    if (!awaitTurnToMove()) {
-      return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.move-waits"));
-    }
-    try {
-      for (int attempt = 1; ; attempt++) {
-        Reply reply = amendNotice(idOrReference, expectedVersion, move);
-        if (!isRefusedAsStale(reply) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
-          return reply;
-        }
+      String idOrReference,
+      @Nullable Integer expectedVersion,
+      BiFunction<Notice, Turn, Reply> move) {
+    for (int attempt = 1; ; attempt++) {
+      var turn = new Turn();
+      Reply reply = amendNotice(idOrReference, expectedVersion, each -> move.apply(each, turn));
+      if (!(turn.isOvertaken || isRefusedAsStale(reply)) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
+        return reply;
       }
-    } finally {
-      moveLock.unlock();
     }
+  }
+
+  /**
+   * The permission to submit one checked move. It holds no lock during the check, so a party that
+   * answers enquiries slowly delays only the moves that concern it.
+   */
+  public final class Turn {
+    private final long movesBeforeCheck = moveCount.get();
+    private boolean isOvertaken;
+
+    private Turn() {}
+
+    /** Runs the submission, unless another move has been submitted since the check began. */
+    public Reply submit(Supplier<Reply> submission) {
+      if (!awaitTurnToMove()) {
+        return moveWaitsRefusal();
+      }
+      try {
+        isOvertaken = moveCount.get() != movesBeforeCheck;
+        return isOvertaken ? moveWaitsRefusal() : submission.get();
+      } finally {
+        moveCount.addAndGet(isOvertaken ? 0 : 1);
+        moveLock.unlock();
+      }
+    }
+  }
+
+  private static Reply moveWaitsRefusal() {
+    return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.move-waits"));
   }
 
   private boolean awaitTurnToMove() {

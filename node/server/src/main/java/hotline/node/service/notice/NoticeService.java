@@ -66,13 +66,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   /** The maximum number of ended notices listed for each party. Older ones remain in the record. */
   private static final int LISTED_ENDED_NOTICES_MAX = 1_000;
 
-  /**
-   * The maximum number of times that a notice statement is submitted if it is refused as stale,
-   * that is, as based on an outdated copy of the record. Repeated refusals occur under version 1 of
-   * the rules.
-   */
-  private static final int STALE_SUBMIT_ATTEMPTS_MAX = 5;
-
   private final SigningContext context;
   private final DetailExchange detailExchange;
   private final PrivateStore store;
@@ -240,15 +233,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             : new NoticeBody.ChangeState(ref.entity(), ref.version(), next));
   }
 
-  /**
-   * Submits a notice statement. If it is refused as stale (based on an outdated copy of the
-   * record), it is signed and submitted again. More than one retry is needed only under version 1
-   * of the rules.
-   */
+  /** Submits a notice statement. If it is refused as stale, it is signed and submitted again. */
   Reply submit(NoticeBody body) {
     Reply reply = context.statements().submit(body);
     for (int tries = 1;
-        tries < STALE_SUBMIT_ATTEMPTS_MAX && reply.code().equals(Refusals.STALE.code());
+        tries < AmendmentTurns.STALE_SUBMIT_ATTEMPTS_MAX && AmendmentTurns.isRefusedAsStale(reply);
         tries++) {
       reply = context.statements().submit(body);
     }

@@ -161,4 +161,9 @@ record MovableFlight(
         ? airspace.movedInFlight(move, readAtUs, clearedByUs, delayUs)
         : after(move);
   }
+
+  /** Returns whether a move changes a level or a time that an officer has locked. */
+  boolean isLockedAgainst(Displacement move) {
+    return (move.feet() != 0 && locks.level()) || (move.us() != 0 && locks.time());
+  }
 }

@@ -21,6 +21,7 @@ import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.notice.AmendmentTurns.Turn;
 import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
@@ -116,11 +117,10 @@ public final class OutlookService implements OutlookApi {
   }
 
   private Optional<Sentence> findLock(MovableFlight flight, Displacement move) {
-    var entity = flight.ref().entity();
-    String name = node.store().label(entity).orElseGet(() -> NoticeText.shortReference(entity));
-    return (move.feet() != 0 && flight.locks().level()) || (move.us() != 0 && flight.locks().time())
-        ? Optional.of(Sentence.of("plan.locked", name))
-        : Optional.empty();
+    return Optional.of(flight.ref().entity())
+        .filter(_ -> flight.isLockedAgainst(move))
+        .map(each -> node.store().label(each).orElseGet(() -> NoticeText.shortReference(each)))
+        .map(name -> Sentence.of("plan.locked", name));
   }
 
   /** Returns what an amendment may do, although the planner would not propose it. */
@@ -176,13 +176,13 @@ public final class OutlookService implements OutlookApi {
     try {
       return planning
           .turns()
-          .moveNotice(shift.entity(), shift.version(), each -> amend(each, shift));
+          .moveNotice(shift.entity(), shift.version(), (each, turn) -> amend(each, shift, turn));
     } catch (RefusedException refused) {
       return refused.reply();
     }
   }
 
-  private Reply amend(Notice notice, NoticeRequest.Shift shift) {
+  private Reply amend(Notice notice, NoticeRequest.Shift shift, Turn turn) {
     Terms terms = requireTerms();
     Displacement move =
         toMove(
@@ -206,8 +206,9 @@ public final class OutlookService implements OutlookApi {
     }
     Finding finding = checked.prospectOf(move).finding();
     return finding == Finding.NO_KNOWN_CONFLICT
-        ? planning.declareMovedNotice(
-            notice, shift, moved, terms, false, context.statements()::submit)
+        ? turn.submit(() ->
+            planning.declareMovedNotice(
+                notice, shift, moved, terms, false, context.statements()::submit))
         : Reply.refused(
             finding == Finding.CONFLICT ? RefusalCodes.MOVE_CONFLICTS : RefusalCodes.NOT_KNOWN,
             Sentence.of("board.not-applied")

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Changes the level or time of one flight, within the limits set in the terms and subject to the
@@ -67,13 +68,16 @@ final class ShiftService {
         .moveNotice(
             request.entity(),
             request.version(),
-            notice -> {
+            (notice, turn) -> {
               MovableFlight flight = MovableFlight.load(notice, surveyFactory);
               requireMoveAllowed(flight, displacement, limits);
-              if (Boolean.TRUE.equals(request.onlyIfClear())) {
-                requireFreeOfConflicts(flight, displacement);
+              Supplier<Reply> submission =
+                  () -> submitMove(notice, flight, displacement, request, terms, false);
+              if (!Boolean.TRUE.equals(request.onlyIfClear())) {
+                return submission.get();
               }
-              return submitMove(notice, flight, displacement, request, terms, false);
+              requireFreeOfConflicts(flight, displacement);
+              return turn.submit(submission);
             });
   }
 
@@ -126,8 +130,7 @@ final class ShiftService {
               ? describeShiftLimits(limits)
               : describeShiftLimits(limits).followedBy(moved));
     }
-    if ((displacement.feet() != 0 && flight.locks().level())
-        || (displacement.us() != 0 && flight.locks().time())) {
+    if (flight.isLockedAgainst(displacement)) {
       throw new RefusedException(
           RefusalCodes.LOCKED,
           Sentence.of("plan.locked", NoticeText.shortReference(flight.ref().entity())));

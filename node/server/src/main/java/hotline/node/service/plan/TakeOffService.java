@@ -23,6 +23,7 @@ import hotline.node.own.TakeOffStore;
 import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.AmendmentTurns;
+import hotline.node.service.notice.AmendmentTurns.Turn;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffAmendments;
@@ -152,13 +153,15 @@ public final class TakeOffService {
   /** Applies an option, and checks it again if its amendment is refused as stale. */
   public Reply accept(NoticeRequest.AcceptTakeOff request) {
     try {
-      return planning.turns().moveNotice(request.entity(), null, each -> accept(each, request));
+      return planning
+          .turns()
+          .moveNotice(request.entity(), null, (each, turn) -> accept(each, request, turn));
     } catch (RefusedException refused) {
       return refused.reply();
     }
   }
 
-  private Reply accept(Notice flight, NoticeRequest.AcceptTakeOff request) {
+  private Reply accept(Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn) {
     TakeOffAnswer shown =
         list.recentAnswer(flight.versionRef())
             .filter(each -> request.answer() == null || request.answer() == each.id())
@@ -177,11 +180,13 @@ public final class TakeOffService {
       return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
     }
     long waitUs = option.takeOffUs() - survey.now.takeOffUs();
-    Reply reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
-    if (!AmendmentTurns.isRefusedAsStale(reply)) {
-      list.removeAnswer(flight.versionRef());
-    }
-    return reply;
+    return turn.submit(() -> {
+      Reply reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
+      if (!AmendmentTurns.isRefusedAsStale(reply)) {
+        list.removeAnswer(flight.versionRef());
+      }
+      return reply;
+    });
   }
 
   /** Returns a chosen option as it stands now, or empty if it no longer holds as it was shown. */
