@@ -11,6 +11,7 @@ import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
+import hotline.line.planning.KnownVolumes;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.record.merkle.Hash;
@@ -36,14 +37,20 @@ import java.util.Set;
 
 /**
  * Gives one party's safety net what its node would know of the declared flights. These are its own
- * routes, and the extents of the other party's flights. A flight is active during its extents, and
- * until its aircraft has flown.
+ * routes, the extents of the other party's flights, and the volumes of those that conflict with its
+ * own. A flight is active during its extents, and until its aircraft has flown.
  */
 final class DeclaredFlights implements CorridorSource {
   private static final long BUFFER_US = TermsDefaults.SEPARATION.bufferTimeUs();
   private static final long MARGIN_FT = TermsDefaults.SEPARATION.datumMarginFt();
 
-  private record Flight(StudiedFlight sortie, boolean isOwn, Extents extents, OwnNotice plan) {
+  /** A declared flight, with the volumes that this party's node knows of it. */
+  private record Flight(
+      StudiedFlight sortie,
+      boolean isOwn,
+      Extents extents,
+      OwnNotice plan,
+      List<ExactVolume> known) {
     boolean isActive(long nowS) {
       return Math.min(extents.times().startUs() / 1_000_000, sortie.flown().startS) <= nowS
           && nowS < Math.max(extents.times().endUs() / 1_000_000, sortie.flown().endS());
@@ -59,7 +66,16 @@ final class DeclaredFlights implements CorridorSource {
   DeclaredFlights(String party, List<StudiedFlight> sorties, Terms terms) {
     this.party = party;
     this.terms = terms;
-    for (StudiedFlight each : sorties.stream().filter(StudiedFlight::isDeclared).toList()) {
+    List<StudiedFlight> declared = sorties.stream().filter(StudiedFlight::isDeclared).toList();
+    KnownVolumes own =
+        DayFlights.volumesOf(declared.stream().filter(each -> each.party().equals(party)).toList());
+    for (StudiedFlight each : declared) {
+      boolean isOwn = each.party().equals(party);
+      List<ExactVolume> disclosed = each.airspace().declared();
+      List<ExactVolume> known =
+          isOwn
+              ? each.airspace().flown().volumes()
+              : own.conflictsWith(disclosed) ? disclosed : List.of();
       Extents extents = Extents.enclosing(each.airspace().declared(), TermsDefaults.GRANULARITY);
       var notice =
           new Notice(
@@ -82,9 +98,10 @@ final class DeclaredFlights implements CorridorSource {
       flights.add(
           new Flight(
               each,
-              each.party().equals(party),
+              isOwn,
               extents,
-              OwnNotice.of(notice, aircraft, each.airspace(), List.of(), BUFFER_US)));
+              OwnNotice.of(notice, aircraft, each.airspace(), List.of(), BUFFER_US),
+              known));
     }
   }
 
@@ -131,11 +148,12 @@ final class DeclaredFlights implements CorridorSource {
       areas.add(new DeclaredArea(notice, titleOf(notice), area));
     }
     ownAreas = List.copyOf(areas);
-    for (Notice notice :
-        active.stream().filter(each -> !each.isOwn).map(each -> each.plan.notice()).toList()) {
+    for (Flight each : active.stream().filter(flight -> !flight.isOwn).toList()) {
+      Notice notice = each.plan.notice();
+      List<Volume> volumes = each.known.stream().map(ExactVolume::volume).toList();
       var area =
           new ProtectedArea(
-              notice.entity().hex(), false, List.of(), notice.extents(), Set.of(), true);
+              notice.entity().hex(), false, volumes, notice.extents(), Set.of(), true);
       areas.add(new DeclaredArea(notice, titleOf(notice), area));
     }
     var noLines = new AgreedLineAreas.Watch("", List.of(), DeclaredFlights::titleOf, _ -> false);
@@ -156,8 +174,8 @@ final class DeclaredFlights implements CorridorSource {
   public DeclaredCorridor corridorOf(NoticeRef flight, boolean isOwn) {
     return new DeclaredCorridor(
         active.stream()
-            .filter(each -> each.isOwn && each.sortie.ref().equals(flight))
-            .flatMap(each -> each.sortie.airspace().flown().volumes().stream())
+            .filter(each -> each.sortie.ref().equals(flight))
+            .flatMap(each -> each.known.stream())
             .toList(),
         BUFFER_US);
   }

@@ -111,6 +111,13 @@ class WatchedSituationsTest extends StraightFlights {
         .isPositive();
   }
 
+  /** The conflict has disclosed each party's volumes to the other. */
+  @Test
+  void flightIntoTheDisclosedVolumesOfTheOtherPartySounds() {
+    assertThat(sounds(Arm.OWN_WATCH, exact(1, level(0)), exact(2, level(90))))
+        .isGreaterThanOrEqualTo(2);
+  }
+
   private static Ending ending(Watch watch, StudiedFlight north, StudiedFlight south) {
     DayEncounter pair = pass(north, south);
     assertThat(pair.isCollision()).isTrue();
