@@ -156,6 +156,7 @@ final class ArmDay {
       }
       if (encounter.origin() == Origin.WIDER && result.hasManoeuvred()) {
         tally.add(Sum.ADVISED_PASSES, 1);
+        tally.add(Sum.ALL_ADVISED_PASSES, weight / days.weightOfChance());
         tally.add(Sum.CLOSER_PASSES, result.endsCloser() ? 1 : 0);
       }
     }

@@ -38,6 +38,8 @@ final class ArmTally {
     WATCH_SOUNDS,
     /** The sampled wider passes in which a pilot has flown advice. */
     ADVISED_PASSES,
+    /** The number of wider passes for which those samples stand. */
+    ALL_ADVISED_PASSES,
     CLOSER_PASSES
   }
 

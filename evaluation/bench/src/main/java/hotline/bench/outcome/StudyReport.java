@@ -29,7 +29,8 @@ final class StudyReport {
                 + " | Not cleared | Other level | Exact | Broad | Blocks amended",
             this::costsOf)
         + table(
-            "Sounds of the watch a flight | Flights heard | Advised passes | Closer",
+            "Sounds of the watch a flight | Flights heard | Advised passes a flight"
+                + " | Advised passes flown | Closer",
             this::soundsOf)
         + table("Causes between the parties", this::causesOf)
         + "%nWithout a line, there are %.2f near collisions within the parties for each between them.%n"
@@ -109,11 +110,12 @@ final class StudyReport {
   private String soundsOf(Arm arm) {
     ArmTally total = totalOf(arm);
     return !arm.isWatched()
-        ? " | | | "
-        : "%.2f | %.0f | %.0f | %.0f"
+        ? " | | | | "
+        : "%.2f | %.0f | %.3f | %.0f | %.0f"
             .formatted(
                 total.ratio(Sum.WATCH_SOUNDS, Sum.HEARD_FLIGHTS),
                 total.get(Sum.HEARD_FLIGHTS),
+                total.ratio(Sum.ALL_ADVISED_PASSES, Sum.FLIGHTS),
                 total.get(Sum.ADVISED_PASSES),
                 total.get(Sum.CLOSER_PASSES));
   }

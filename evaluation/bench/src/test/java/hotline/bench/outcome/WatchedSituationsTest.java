@@ -8,6 +8,7 @@ import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.flight.FlightAirspace;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,21 @@ class WatchedSituationsTest extends StraightFlights {
   void flightIntoTheDisclosedVolumesOfTheOtherPartySounds() {
     assertThat(sounds(Arm.OWN_WATCH, exact(1, level(0)), exact(2, level(90))))
         .isGreaterThanOrEqualTo(2);
+  }
+
+  /** The pair passes 1 km apart, and is the only one of the day. */
+  @Test
+  void advisedPassIsCountedAsACost() {
+    var day =
+        new DayFlights(
+            List.of(
+                sortie(1, true, level(0), -1),
+                sortie(2, false, path(1_000, 0, 20_000, 180, 200, 0), -1)),
+            DividedLevels.UNDIVIDED);
+    ArmTally tally = new ArmDay(DAYS, 1, day, Arm.WATCH).count(false);
+    assertThat(tally.ratio(Sum.ALL_ADVISED_PASSES, Sum.FLIGHTS)).isEqualTo(0.5);
+    var result = new OutcomeStudy.Day(1, Map.of(Arm.NO_LINE, tally, Arm.WATCH, tally));
+    assertThat(new StudyReport(List.of(result)).toString()).contains("| 0 | 0.500 | 1 | 0 |");
   }
 
   private static Ending ending(Watch watch, StudiedFlight north, StudiedFlight south) {
