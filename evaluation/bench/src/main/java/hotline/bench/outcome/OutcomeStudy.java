@@ -56,12 +56,16 @@ public final class OutcomeStudy {
             .toList();
     for (Days each : seeds) {
       System.out.printf(
-          "Seed %d: without a line, the parties nearly collide once in %.0f hours.%n",
-          each.seed, 1 / each.collisionsPerHour());
+          "Seed %d: without a line, the parties nearly collide once in %.0f hours. A wider pass"
+              + " that advice turns into a near pass counts as at least %.0f drawn near collisions.%n",
+          each.seed,
+          1 / each.collisionsPerHour(),
+          each.weightOfChance() * each.collisionShareOfNearPasses);
     }
     List<CompletableFuture<Day>> results = new ArrayList<>();
-    try (ExecutorService threads =
-        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
+    ExecutorService threads =
+        Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
+    try {
       for (int day = 0; day < dayCount; day++) {
         int number = day;
         List<Arm> arms =
@@ -79,6 +83,8 @@ public final class OutcomeStudy {
         System.err.printf(
             "%tT: %d of %d days%n", LocalTime.now(ZoneOffset.UTC), i + 1, results.size());
       }
+    } finally {
+      threads.shutdownNow(); // A failed day must not wait for all the others.
     }
     System.out.print(new StudyReport(results.stream().map(CompletableFuture::join).toList()));
   }
