@@ -221,14 +221,22 @@ public final class TakeOffCheck<K> {
         || endsAtOpposedLevel(level.feet());
   }
 
-  /** A wait ends on a whole minute, because that is how it is passed to the pilot. */
+  /**
+   * A wait ends on a whole minute, because that is how it is passed to the pilot. If it amends a
+   * broad flight, it is extended until the blocks are clear too, provided that the limit allows it.
+   */
   private Optional<Option> findShortestWait() {
     long firstUs = MINUTE_US * Math.ceilDiv(now.takeOffUs() + MINUTE_US / 2, MINUTE_US);
     long lastUs = now.takeOffUs() + Math.min(problem.limits().limitUs(), FlightDelay.DELAY_MAX_US);
-    return LongStream.iterate(firstUs, us -> us <= lastUs, us -> us + MINUTE_US)
-        .mapToObj(us -> freeOption(us, 0))
-        .flatMap(Optional::stream)
-        .findFirst();
+    Optional<Option> shortest = Optional.empty();
+    for (long us = firstUs; us <= lastUs; us += MINUTE_US) {
+      Optional<Option> wait = freeOption(us, 0);
+      if (wait.isPresent() && conflictsOfAmendedBlocks(wait.get()).isEmpty()) {
+        return wait;
+      }
+      shortest = shortest.or(() -> wait);
+    }
+    return shortest;
   }
 
   private Optional<Option> findOwnLevel() {
@@ -279,12 +287,17 @@ public final class TakeOffCheck<K> {
         && surroundings.areKnownAlong(route);
   }
 
-  /** Returns whether an option has blocks that conflict with a flight that the present do not. */
-  public boolean addsConflictOfBlocks(Option option) {
-    return option.amends()
-        && option.airspace().isBroad()
-        && !conflictsOf(departure.airspace().declared(), otherTraffic)
-            .containsAll(conflictsOf(option.airspace().declared(), otherTraffic));
+  private boolean addsConflictOfBlocks(Option option) {
+    List<K> after = conflictsOfAmendedBlocks(option);
+    return !after.isEmpty()
+        && !conflictsOf(departure.airspace().declared(), otherTraffic).containsAll(after);
+  }
+
+  /** Returns the other parties' flights that conflict with the new blocks of an option, if any. */
+  public List<K> conflictsOfAmendedBlocks(Option option) {
+    return option.amends() && option.airspace().isBroad()
+        ? conflictsOf(option.airspace().declared(), otherTraffic)
+        : List.of();
   }
 
   /** Returns the flights with which a take-off now conflicts, without searching for a move. */

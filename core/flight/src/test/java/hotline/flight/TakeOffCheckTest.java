@@ -224,6 +224,21 @@ class TakeOffCheckTest {
     assertThat(now(broad, 400).amends()).isTrue();
   }
 
+  /** South crosses the route, and has left the blocks before the next quarter of an hour. */
+  @Test
+  void waitThatAmendsABroadFlightAlsoClearsItsBlocksIfTheLimitAllowsIt() {
+    FlightAirspace broad = FlightAirspace.broad(READY.exact().flown());
+    southFlies(new Leg(0, 0, 0, 15_000, 540));
+    TakeOffCheck<String> check = newCheck(broad, 240);
+    Option first = check.freeOption(us(540), 0).orElseThrow();
+    assertThat(check.conflictsOfAmendedBlocks(first)).containsExactly("south0");
+
+    assertThat(check.answer().later().orElseThrow().takeOffUs()).isEqualTo(us(960));
+
+    southFlies(new Leg(0, 12, 90, 15_000, 900));
+    assertThat(check(broad, 240).later().orElseThrow().takeOffUs()).isEqualTo(us(540));
+  }
+
   @Test
   void broadFlightIsCheckedAlongItsRoute() {
     southFlies(new Leg(0, 12, 90, 15_000, 360));

@@ -207,8 +207,8 @@ final class TakeOffAnswers {
     if (option.airspace().isBroad()) {
       cautions.add(Sentence.of("take-off.caution.reveals", candidate.words()));
     }
-    if (check.addsConflictOfBlocks(option)) {
-      cautions.add(Sentence.of("take-off.caution.blocks"));
+    if (!check.conflictsOfAmendedBlocks(option).isEmpty()) {
+      cautions.add(Sentence.of("take-off.caution.blocks", candidate.words()));
     }
     if (check.endsAtOpposedLevel(option.feet())) {
       cautions.add(Sentence.of("take-off.caution.opposed", levelOf(survey.flight, option)));
