@@ -111,7 +111,7 @@ class DayBoardBrowserTest {
         desk.click(row(desk, 0).locator("[data-key=ready]"));
         desk.awaitText(".take-off-answer", language.text("take-off.result.clear"));
         desk.screenshot("board-ready-" + code);
-        desk.pressButton("HAWK0", language.text("take-off.do.now"));
+        desk.click(desk.locateAll("#departure button[value=NOW]"));
         desk.awaitText(
             ".board tr:has-text('HAWK0') .state", language.text("notice.state.activated"));
         assertThat(desk.takeErrors()).isEmpty();
@@ -145,6 +145,8 @@ class DayBoardBrowserTest {
 
     desk.click(row(desk, 8).locator("th a")).pressButton(language.text("board.search"));
     desk.click(desk.locateAll(".proposals a")).screenshot("board-proposal-" + language.code());
+    desk.click(desk.locateAll("#selected form[method=get] button")).page().waitForURL("**#finding");
+    PlaywrightAssertions.assertThat(row(desk, 8)).isInViewport();
     apply(desk, 8);
   }
 
@@ -163,6 +165,9 @@ class DayBoardBrowserTest {
         phone.locateAll("#apply").waitFor();
       }
       phone.screenshot("board-phone-chosen-" + code);
+      PlaywrightAssertions.assertThat(phone.locateAll("#apply button")).isInViewport();
+      phone.page().keyboard().press("Tab");
+      PlaywrightAssertions.assertThat(phone.locateAll("#apply button")).isFocused();
       phone.click(phone.locateAll("#apply button")).awaitText("#told:not(.p2)", "HAWK11");
     }
   }

@@ -17,7 +17,7 @@
 !{var proposals = selected.proposals();}
 !{var finding = page.word("board.finding", outlook.chosen().finding());}
 <div class="choosing">
-  <form class="row" method="get" action="/flights#flight-${entity}" data-key="choose-${outlook.version()}">
+  <form class="row" method="get" action="/flights#finding" data-key="choose-${outlook.version()}">
     @template.part.boardFields(page, entity)
     <input type="hidden" name="version" value="${outlook.version()}">
     @if(!selected.hasStarted())
@@ -59,7 +59,7 @@
     @for(var reason : outlook.reasons()) ${page.localise(reason)}@endfor
     @for(var caution : outlook.cautions()) <b>${page.localise(caution)}</b>@endfor
     @if(outlook.refusal() != null) <b>${page.localise(outlook.refusal())}</b>@endif
-    @if(selected.canBeApplied())
+    @if(selected.canBeApplied() && movable)
       <span class="soft">${page.text("board.not-yet")}</span>
     @elseif(selected.cannotDescend())
       <span class="soft">${page.text("board.no-descent")}</span>

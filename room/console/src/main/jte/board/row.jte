@@ -14,6 +14,7 @@
 !{var notice = row.notice();}
 !{boolean over = NoticePage.isOver(page, notice);}
 !{boolean alarming = !row.conflicts().isEmpty() || !row.keepOutEntries().isEmpty() || NoticePage.isOffPlan(notice);}
+!{boolean hasLeft = !over && notice.broad() != null && notice.broad().tookOff() != null;}
 !{String remark = over ? null : NoticePage.remarkKey(page, notice);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : alarming ? "p2" : null}" aria-current="${row.isSelected() ? "true" : null}">
   <th scope="row">
@@ -44,10 +45,10 @@
       <text x="${caption.x()}" dx="${caption.dx()}" y="50%" dy="4" text-anchor="${caption.anchor()}">${Format.periodText(row.start(), flight.end(), page.now())}</text>
     `)
   </td>
-  <td class="state">${NoticePage.isOffPlan(notice) ? AlarmShapes.renderLabelledShape("p2", flight.state()) : flight.state()}</td>
+  <td class="state">${NoticePage.isOffPlan(notice) ? AlarmShapes.renderLabelledShape("p2", flight.state()) : hasLeft ? page.text("board.took-off") : flight.state()}</td>
   <td class="actions">
     @if(notice.own() && page.offers(Right.SPEAK))
-      @if(!over && NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn")@endif
+      @if(!over && !hasLeft && NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn")@endif
       @if(notice.state() == NoticeStatus.ACCEPTED && !over)
         @if(row.offersFlying(page.now()))@template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")@endif
       @elseif(!flight.hasEnded())

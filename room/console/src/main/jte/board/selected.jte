@@ -33,9 +33,12 @@
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
     !{var takeOff = selected.takeOff().orElse(null);}
     @if(takeOff != null && takeOff.answer() != null)
-      <p class="chosen-move" id="departure"><span>${page.text("board.take-off-now")} <b>${page.localise(takeOff.answer().headline())}</b></span></p>
+      <div class="chosen-move" id="departure">
+        <p>${page.text("board.take-off-now")} <b>${page.localise(takeOff.answer().headline())}</b></p>
+        @template.takeoff.options(page, notice.entity(), takeOff.answer())
+      </div>
     @elseif(takeOff != null)
-      <p class="chosen-move" id="departure">${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</p>
+      <p class="chosen-move" id="departure"><span>${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</span></p>
     @endif
     @if(takeOff == null || !selected.hasStarted())
       @template.board.outlook(page, selected)

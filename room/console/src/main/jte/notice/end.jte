@@ -10,6 +10,9 @@
   <summary class="${css}">${page.text("flight.end")}</summary>
   <div class="stack tight">
     <p>${page.text("flight.end.effect", Format.isolateValue(flight.name()))}</p>
+    @if(flight.notice().broad() != null && flight.notice().start().isBefore(page.now()) && flight.notice().end().isAfter(page.now()))
+      <p><b>${page.text("broad.due.why")}</b></p>
+    @endif
     !{var names = Format.isolateValue(String.join(", ", watched.stream().map(each -> each.name()).toList()));}
     @if(!watched.isEmpty())
       <p><b>${page.text("strip.end.watched", names)}</b></p>

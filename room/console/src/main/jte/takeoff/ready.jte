@@ -5,8 +5,9 @@
 @param String entity
 @param String css
 @if(page.offers(Right.SPEAK) && page.api().urgentOnly().isEmpty())
-  @template.part.form(page.form(NoticeRequest.Ready.class, entity), css = "row", explain = false, body = @`
+  !{var form = page.form(NoticeRequest.Ready.class, entity);}
+  @template.part.form(form, css = "row", explain = false, body = @`
     @template.part.boardFields(page, entity)
-    <button class="${css}" data-key="ready">${page.text("take-off.ready")}</button>
+    <button class="${css}" data-key="ready" formaction="${form.action() + "#departure"}">${page.text("take-off.ready")}</button>
   `)
 @endif

@@ -175,7 +175,8 @@ class IncidentPictureTest {
                 each,
                 Map.of(
                     "broad",
-                    new BroadViews.BroadFlight(each.volumes(), List.of(), Sentence.verbatim(""))))
+                    new BroadViews.BroadFlight(
+                        each.volumes(), List.of(), Sentence.verbatim(""), null)))
             : each);
 
     assertThat(warning.get()).contains("only blocks for DLH4YK", "our sensors");

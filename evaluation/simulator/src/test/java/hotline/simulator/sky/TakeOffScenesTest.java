@@ -13,6 +13,7 @@ import hotline.api.request.PlanRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TakeOffChoice;
+import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
@@ -262,6 +263,16 @@ class TakeOffScenesTest extends LateRouteScenes {
 
     assertThat(ready(flight).options()).isEmpty();
     assertThat(answerFor(flight).cautions().toString()).contains("suspension");
+    assertThat(
+            scene
+                .north
+                .api()
+                .outlooks()
+                .outlook(flight, new SuggestedMove(1_000, 0))
+                .orElseThrow()
+                .refusal())
+        .asString()
+        .contains("suspended");
   }
 
   @Test
@@ -336,6 +347,24 @@ class TakeOffScenesTest extends LateRouteScenes {
     assertThat(own(flight).state()).isEqualTo(NoticeStatus.ACCEPTED);
     assertThat(own(flight).volumes()).allMatch(each -> each.start().getEpochSecond() % 900 == 0);
     scene.assertListed("NOT_ACTIVATED").isEmpty();
+  }
+
+  /** The form of an amendment is filled from the entered flight, and must not undo the delay. */
+  @Test
+  void broadFlightThatLeftLateIsShownAtItsRealTimeAndIsNotTakenToBeOnTheGround() {
+    String flight = northDeclares(northbound(60, 20).broad(true));
+    scene.playUntil(160);
+    assertThat(ready(flight).cautions()).isEmpty();
+
+    accept(flight, TakeOffChoice.NOW);
+
+    Instant real = takeOffOf(flight);
+    assertThat(real).isBetween(at(160), at(162));
+    assertThat(scene.north.api().notices().enteredFlight(flight, 1).orElseThrow().start())
+        .isEqualTo(real);
+    assertThat(Objects.requireNonNull(own(flight).broad()).tookOff()).isEqualTo(real);
+    scene.playUntil(220);
+    assertThat(ready(flight).cautions().toString()).contains("already noted");
   }
 
   @Test

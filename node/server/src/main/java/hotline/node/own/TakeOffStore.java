@@ -1,8 +1,13 @@
 package hotline.node.own;
 
+import hotline.flight.Departure;
+import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +51,19 @@ public final class TakeOffStore {
 
   public Optional<AcceptedTakeOff> find(EntityId flight) {
     return Optional.ofNullable(acceptedByFlight.get(flight));
+  }
+
+  /**
+   * Returns the time at which an officer has said that a flight is taking off. An amendment to
+   * another time cancels that, whereas a measured delay or another level does not.
+   */
+  public Optional<Instant> findPast(NoticeRef flight, FlightAirspace airspace) {
+    return find(flight.entity())
+        .filter(each -> !each.waits() && !airspace.flown().volumes().isEmpty())
+        .filter(each ->
+            each.version() == flight.version()
+                || each.takeOffUs() == Departure.of(airspace, 0).plannedUs())
+        .map(each -> Micros.toInstant(each.takeOffUs()));
   }
 
   /** Replaces a flight's entry. The change is durable when this method returns. */

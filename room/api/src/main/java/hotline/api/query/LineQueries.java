@@ -33,9 +33,10 @@ public interface LineQueries {
     Optional<FlightViews.Notice> notice(String entity);
 
     /**
-     * Returns a recorded version of one of this party's flights as it was entered. The result is
-     * empty if the flight was entered neither as a route nor as areas with one band, or if its
-     * route no longer denotes the declared volumes. Only the node's own pages use this method.
+     * Returns a recorded version of one of this party's flights as it was entered. A broad flight
+     * has the times to which this node has shifted it. The result is empty if the flight was
+     * entered neither as a route nor as areas with one band, or if its route no longer denotes the
+     * declared volumes. Only the node's own pages use this method.
      */
     Optional<EnteredFlight> enteredFlight(String entity, int version);
 

@@ -1,7 +1,9 @@
 package hotline.api.view;
 
 import hotline.text.Sentence;
+import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Query results about this party's broad flights. Such a flight declares blocks of airspace, and
@@ -19,9 +21,13 @@ public final class BroadViews {
    * @param privateVolumes the route; empty if this node has lost it
    * @param squares the GARS designators of the squares of its blocks
    * @param words what other parties can learn
+   * @param tookOff the take-off that an officer has noted on this node, or null
    */
   public record BroadFlight(
-      List<FlightViews.Volume> privateVolumes, List<String> squares, Sentence words) {}
+      List<FlightViews.Volume> privateVolumes,
+      List<String> squares,
+      Sentence words,
+      @Nullable Instant tookOff) {}
 
   /**
    * The consequences of declaring a flight broadly.

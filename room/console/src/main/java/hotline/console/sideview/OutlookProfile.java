@@ -33,10 +33,13 @@ public record OutlookProfile(PageContext page, FlightText flight, FlightOutlook 
   public SideChart chart(Function<SuggestedMove, String> urlOf) {
     Notice own = flight.notice();
     SuggestedMove move = outlook.chosen().move();
-    Duration margin =
-        Duration.between(flight.start(), flight.end()).dividedBy(MARGIN_DIVISOR).plusMinutes(1);
-    Instant start = flight.start().plusSeconds(Math.min(0, move.seconds())).minus(margin);
-    Instant end = flight.end().plusSeconds(Math.max(0, move.seconds())).plus(margin);
+    // The blocks of a broad flight can conflict before its take-off and after its landing.
+    boolean isBroad = own.broad() != null;
+    Instant first = isBroad ? own.start() : flight.start();
+    Instant last = isBroad ? own.end() : flight.end();
+    Duration margin = Duration.between(first, last).dividedBy(MARGIN_DIVISOR).plusMinutes(1);
+    Instant start = first.plusSeconds(Math.min(0, move.seconds())).minus(margin);
+    Instant end = last.plusSeconds(Math.max(0, move.seconds())).plus(margin);
     FlightTraces drawing = new FlightTraces(page, start, end);
     String colour = page.partyStyleCode(own.party());
     List<Trace> traces = new ArrayList<>();
@@ -51,6 +54,9 @@ public record OutlookProfile(PageContext page, FlightText flight, FlightOutlook 
             .map(sortie -> SortieProfile.traceOf(sortie, "sortie " + colour, ""))
             .orElseGet(
                 () -> drawing.trace("own", "", own, own.flownVolumes(), FlightTraces.NO_MOVE)));
+    if (isBroad) {
+      traces.add(drawing.trace("blocks " + colour, "", own, FlightTraces.NO_MOVE));
+    }
     drawing
         .groundBelow(own)
         .ifPresent(it -> traces.add(new Trace(it.style(), "", it.blocks(), it.lines())));

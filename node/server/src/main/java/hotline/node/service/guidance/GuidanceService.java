@@ -277,9 +277,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
       versions.add(
           AmendmentWording.Version.of(
               volumes,
-              notices
-                  .enteredFlight(current.entity().hex(), Math.toIntExact(version))
-                  .orElse(null)));
+              notices.plannedFlight(new NoticeRef(current.entity(), version)).orElse(null)));
     }
     return AmendmentWording.describe(
         versions.getFirst(), versions.subList(1, versions.size()), amendments.isAirborne());

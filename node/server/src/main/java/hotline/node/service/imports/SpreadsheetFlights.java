@@ -157,7 +157,7 @@ public final class SpreadsheetFlights {
         notice == null
             ? null
             : notices
-                .enteredFlight(notice.entity(), notice.version())
+                .plannedFlight(new NoticeRef(entity, notice.version()))
                 .filter(entered -> entered.sortie() != null)
                 .orElse(null));
   }

@@ -27,12 +27,14 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells an officer what a broad flight hides and costs, from what this node already knows. It sends
@@ -61,7 +63,7 @@ final class BroadFlights {
     this.notices = notices;
   }
 
-  static BroadViews.BroadFlight toView(FlightAirspace airspace) {
+  static BroadViews.BroadFlight toView(FlightAirspace airspace, @Nullable Instant tookOff) {
     List<String> squares = GridBlocks.designatorsOf(airspace.declared());
     TimeInterval times = GridBlocks.spanOf(airspace.declared());
     return new BroadViews.BroadFlight(
@@ -76,12 +78,13 @@ final class BroadFlights {
                 .distinct()
                 .toList(),
             Micros.toInstant(times.startUs()),
-            Micros.toInstant(times.endUs())));
+            Micros.toInstant(times.endUs())),
+        tookOff);
   }
 
   /** Says that a flight is broad, and names the rules that it fails for that reason. */
   Sentence describe(DraftedFlight flight) {
-    return Sentence.of("broad.declared", toView(flight.airspace()).words())
+    return Sentence.of("broad.declared", toView(flight.airspace(), null).words())
         .followedBy(Sentence.join(" ", caveatsOf(flight)));
   }
 
@@ -93,7 +96,7 @@ final class BroadFlights {
         : preview.withBlocks(
             new BroadViews.BroadPreview(
                 NoticeService.toVolumeViews(airspace.declared()),
-                toView(airspace),
+                toView(airspace, null),
                 caveatsOf(flight),
                 exceptionsFor(flight.notice().category(), flight.terms()),
                 compareRoute(

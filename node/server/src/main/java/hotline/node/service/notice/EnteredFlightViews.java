@@ -58,11 +58,13 @@ final class EnteredFlightViews {
   /** Converted heights are rounded to whole metres, so a moved one can differ by this much. */
   private static final long CONVERSION_TOLERANCE_MM = 2_000;
 
+  private record Key(NoticeRef notice, long localShiftUs) {}
+
   private record Cached(Terms terms, Optional<EnteredFlight> flight) {}
 
   private final ViewContext context;
   private final PrivateStore store;
-  private final Map<NoticeRef, Cached> cache =
+  private final Map<Key, Cached> cache =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
 
   EnteredFlightViews(ViewContext context, PrivateStore store) {
@@ -70,20 +72,25 @@ final class EnteredFlightViews {
     this.store = store;
   }
 
-  /** Returns a recorded version of a flight as it was entered, or empty if that is not possible. */
-  Optional<EnteredFlight> find(NoticeRef notice) {
+  /**
+   * Returns a recorded version of a flight as it was entered, or empty if that is not possible.
+   *
+   * @param localShiftUs the time by which to shift the route of a broad flight
+   */
+  Optional<EnteredFlight> find(NoticeRef notice, long localShiftUs) {
     Terms terms = context.terms().orElse(null);
     if (terms == null) {
       return Optional.empty();
     }
-    Cached cached = cache.get(notice);
+    var key = new Key(notice, localShiftUs);
+    Cached cached = cache.get(key);
     if (cached == null || !cached.terms().equals(terms)) {
       try {
-        cached = new Cached(terms, load(notice, terms));
+        cached = new Cached(terms, load(notice, localShiftUs, terms));
       } catch (IOException e) {
         return Optional.empty();
       }
-      cache.put(notice, cached);
+      cache.put(key, cached);
     }
     return cached.flight();
   }
@@ -97,11 +104,13 @@ final class EnteredFlightViews {
         Objects.requireNonNull(parsed.route().sortie()), parsed.readBack(), bands.input());
   }
 
-  private Optional<EnteredFlight> load(NoticeRef notice, Terms terms) throws IOException {
-    if (store.ownAirspace(notice).hasLostRoute()) {
+  private Optional<EnteredFlight> load(NoticeRef notice, long localShiftUs, Terms terms)
+      throws IOException {
+    FlightAirspace airspace = store.ownAirspace(notice).planned().shiftedLocally(localShiftUs);
+    if (airspace.hasLostRoute()) {
       return Optional.empty();
     }
-    Sortie sortie = store.ownAirspace(notice).planned().flown().sortie();
+    Sortie sortie = airspace.flown().sortie();
     if (sortie != null) {
       return Optional.of(
           SortieViews.describe(
@@ -117,8 +126,8 @@ final class EnteredFlightViews {
       moved = moved.plus(store.moveRestrictions().totalDisplacement(version));
       if (!repeatsPreviousVolumes(entry)) {
         // A move of a flying aircraft appends blocks for the change of level, which are left out.
-        int count = volumesOf(entry.notice()).size();
-        List<ExactVolume> volumes = volumesOf(notice).stream().limit(count).toList();
+        int count = store.ownAirspace(entry.notice()).flown().volumes().size();
+        List<ExactVolume> volumes = airspace.flown().volumes().stream().limit(count).toList();
         return volumes.isEmpty()
             ? Optional.empty()
             : describe(entry.request(), volumes, moved.feet(), terms);
@@ -144,10 +153,6 @@ final class EnteredFlightViews {
 
   private static NoticeRef previousVersion(NoticeRef notice) {
     return new NoticeRef(notice.entity(), notice.version() - 1);
-  }
-
-  private List<ExactVolume> volumesOf(NoticeRef notice) throws IOException {
-    return store.ownAirspace(notice).planned().flown().volumes();
   }
 
   private Optional<EnteredFlight> describe(

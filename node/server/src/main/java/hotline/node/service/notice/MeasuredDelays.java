@@ -218,9 +218,7 @@ final class MeasuredDelays {
         IntStream.range(0, latLng.size() / 2)
             .mapToObj(i -> new Position(latLng.get(2 * i), latLng.get(2 * i + 1)))
             .toList(),
-        new TimeInterval(
-            Micros.fromInstant(entered.start()) + airspace.localShiftUs(),
-            Micros.fromInstant(entered.end()) + airspace.localShiftUs()));
+        new TimeInterval(Micros.fromInstant(entered.start()), Micros.fromInstant(entered.end())));
   }
 
   /**

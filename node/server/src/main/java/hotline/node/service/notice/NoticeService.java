@@ -126,7 +126,14 @@ public final class NoticeService implements LineQueries.NoticeQueries {
 
   @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
-    return parseEntityId(entity).flatMap(id -> enteredFlights.find(new NoticeRef(id, version)));
+    return parseEntityId(entity)
+        .map(id -> new NoticeRef(id, version))
+        .flatMap(each -> enteredFlights.find(each, ownAirspace(each).localShiftUs()));
+  }
+
+  /** Works like {@link #enteredFlight}, but omits the local shift of a broad flight. */
+  public Optional<EnteredFlight> plannedFlight(NoticeRef flight) {
+    return enteredFlights.find(flight, 0);
   }
 
   @Override
@@ -350,7 +357,10 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             .lastTelemetry(notice, now)
             .map(each -> AircraftText.toPositionView(each, terms))
             .orElse(null),
-        airspace.isBroad() ? BroadFlights.toView(airspace) : null);
+        airspace.isBroad()
+            ? BroadFlights.toView(
+                airspace, store.takeOffs().findPast(notice.versionRef(), airspace).orElse(null))
+            : null);
   }
 
   /** Returns whether a flight's extents allow a crossing at short notice. This reads no volume. */

@@ -197,8 +197,11 @@ final class FlightProspects {
   /** Says what is in the way after a move, and what is not known. */
   List<Sentence> reasonsAfter(Displacement move) {
     List<Sentence> reasons = new ArrayList<>();
-    name("board.why.conflict", conflictsAfter(move).map(Contact::id)).ifPresent(reasons::add);
-    name("board.why.not-known", comparisonOf(move).gapsAfter(0).map(Gap::id))
+    List<Source> inTheWay = conflictsAfter(move).map(Contact::id).toList();
+    name("board.why.conflict", inTheWay.stream()).ifPresent(reasons::add);
+    name(
+            "board.why.not-known",
+            comparisonOf(move).gapsAfter(0).map(Gap::id).filter(each -> !inTheWay.contains(each)))
         .ifPresent(reasons::add);
     reasons.addAll(blindSpots);
     return reasons;

@@ -22,6 +22,7 @@ import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.AmendmentTurns.Turn;
+import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
@@ -113,7 +114,14 @@ public final class OutlookService implements OutlookApi {
         move.equals(Displacement.NONE)
             ? List.of()
             : cautionsFor(notice, flight, move, moved, terms),
-        findLock(flight, move).orElse(null));
+        findLock(flight, move)
+            .or(() ->
+                Optional.of(Sentence.of("board.suspended"))
+                    .filter(_ ->
+                        !move.equals(Displacement.NONE)
+                            && DeclaredExtents.isRefusedBySuspension(
+                                context, notice, moved.declared(), terms)))
+            .orElse(null));
   }
 
   private Optional<Sentence> findLock(MovableFlight flight, Displacement move) {

@@ -84,6 +84,7 @@ final class TakeOffAnswers {
       case WAIT, OTHER_LEVEL -> {}
     }
     List<Sentence> cautions = new ArrayList<>();
+    survey.notedTakeOff().ifPresent(at -> cautions.add(Sentence.of("take-off.caution.left", at)));
     cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context.party(), survey.terms));
     if (!survey.followers.isEmpty()
         && (survey.now.amends() || answer.outcome() == Outcome.NO_MOVE)) {

@@ -25,10 +25,12 @@ import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
 import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
@@ -227,6 +229,14 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
         .findUnanswered(
             Extents.enclosingWithMinima(route.volumes(), terms.minima(), terms.granularity()),
             terms);
+  }
+
+  /** Returns the take-off that an officer has already noted for a broad flight. */
+  Optional<Instant> notedTakeOff() {
+    return node.store()
+        .takeOffs()
+        .findPast(flight.versionRef(), departure.airspace())
+        .filter(_ -> departure.airspace().isBroad());
   }
 
   /** Says why a take-off now cannot be called clear, apart from what is in its way. */
