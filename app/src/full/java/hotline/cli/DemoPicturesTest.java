@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Records the README's animated picture, and the guide's pictures of the watch page and of a STOP.
- * The script {@code docs/images/regenerate} runs this test and stores its results.
+ * Records the README's animated picture, and the guide's pictures of the watch page, the board and
+ * a STOP. The script {@code docs/images/regenerate} runs this test and stores its results.
  */
 @InBrowser
 @RealTime
@@ -33,9 +33,18 @@ class DemoPicturesTest {
       Page page = begin(visitor);
       advanceTo(visitor, page, "Two declared flights conflict");
       visitor.room("north").locator("#side-view form.commits").first().waitFor();
-      saveWatchPage(page, visitor.room("north").url());
+      saveRoom(page, "#side-view form.commits", "watch.png");
       advanceTo(visitor, page, "STOP sounds");
-      visitor.screenshot("stop");
+      saveRoom(page, ".alarm-banner", "stop.png");
+    }
+  }
+
+  @Test
+  void guideShowsAProposedMoveOnTheBoard() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "sorties")) {
+      Page page = begin(visitor);
+      advanceTo(visitor, page, "proposes to fly");
+      saveRoom(page, "#selected", "board.png");
     }
   }
 
@@ -91,18 +100,19 @@ class DemoPicturesTest {
     page.locator(".controls").evaluate("(controls) => { controls.hidden = false; }");
   }
 
-  private static void saveWatchPage(Page guide, String address) {
+  /** Saves the page of the large room without the demo's frame, once it shows an element. */
+  private static void saveRoom(Page guide, String selector, String file) {
     String folder = System.getProperty("hotline.pictures");
     if (folder != null) {
       try (Page room = guide.context().newPage()) {
-        room.navigate(address);
+        room.navigate(guide.waitForSelector(".room[data-large] iframe").contentFrame().url());
         room.click(".clock"); // Any click turns the sound on.
-        room.locator("#side-view form.commits").first().waitFor();
+        room.locator(selector).first().waitFor();
         Locator clock = room.locator(".clock time");
         for (int i = 0; i < FRAMES_PER_CAPTION; i++) {
           clock.filter(new Locator.FilterOptions().setHasNotText(clock.textContent())).waitFor();
         }
-        room.screenshot(new Page.ScreenshotOptions().setPath(Path.of(folder, "watch.png")));
+        room.screenshot(new Page.ScreenshotOptions().setPath(Path.of(folder, file)));
       }
     }
   }
