@@ -2,6 +2,7 @@ package hotline.cli.incident;
 
 import hotline.api.request.IncidentRequest;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
+import hotline.cli.client.UnknownConstants;
 import hotline.cli.command.ItemIds;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.QuantityText;
@@ -112,8 +113,12 @@ abstract class JointEvidenceCommands extends WaitingItemCommands {
   }
 
   private static String describeObstacle(EvidenceTransfer transfer) {
+    var obstacle = transfer.obstacle();
+    if (obstacle != null && UnknownConstants.isUnknown(obstacle)) {
+      return QuantityText.toLowerCaseWords(obstacle);
+    }
     String receiver = transfer.incoming() ? "this node" : transfer.party();
-    return switch (transfer.obstacle()) {
+    return switch (obstacle) {
       case null -> "";
       case DISK -> receiver + " has too little disk space";
       case QUOTA -> receiver + " must first delete received files";
