@@ -78,7 +78,11 @@ class DisputeBrowserTest extends BrowserTest {
     for (String path :
         List.of("/incidents", "/incidents/I-KQWM", "/group/W-TRBD", "/breaches", "/status")) {
       navigateTo(page, path);
-      page.locator("summary").all().forEach(Locator::click);
+      for (Locator summary : page.locator("summary").all()) {
+        if (summary.evaluate("e => e.parentElement.open").equals(false)) {
+          summary.click();
+        }
+      }
       page.locator("details[open] input, details[open] textarea, details[open] select")
           .all()
           .forEach(field ->
