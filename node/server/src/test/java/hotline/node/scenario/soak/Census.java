@@ -82,7 +82,11 @@ final class Census {
     return values;
   }
 
-  /** Counts the platform and virtual threads of this JVM. Numbers in their names are ignored. */
+  /**
+   * Counts the platform and virtual threads of this JVM. Numbers in their names are ignored. The
+   * carriers of virtual threads are omitted, because their number is bounded and follows the recent
+   * load. A virtual thread that keeps its carrier is itself counted.
+   */
   static SortedMap<String, Long> threads(Path scratchFolder) throws IOException {
     Path dump = scratchFolder.resolve("threads.json").toAbsolutePath();
     Files.deleteIfExists(dump);
@@ -94,6 +98,7 @@ final class Census {
         counts.merge(NUMBER.matcher(thread.path("name").asString()).replaceAll("N"), 1L, Long::sum);
       }
     }
+    counts.remove("ForkJoinPool-N-worker-N");
     return counts;
   }
 
