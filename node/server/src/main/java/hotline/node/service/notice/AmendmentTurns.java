@@ -89,24 +89,34 @@ public final class AmendmentTurns {
   /**
    * Amends a notice with a function that checks the move, and then submits it in its {@link Turn}.
    * The function is called again if the amendment is refused as stale, or if another move has been
-   * submitted during the check, because both could have chosen the same free airspace.
+   * submitted during the check, because both could have chosen the same free airspace. In the
+   * latter case, other moves wait for the second check, so that it cannot be overtaken again.
    */
   public Reply moveNotice(
       String idOrReference,
       @Nullable Integer expectedVersion,
       BiFunction<Notice, Turn, Reply> move) {
-    for (int attempt = 1; ; attempt++) {
-      var turn = new Turn();
-      Reply reply = amendNotice(idOrReference, expectedVersion, each -> move.apply(each, turn));
-      if (!(turn.isOvertaken || isRefusedAsStale(reply)) || attempt == STALE_SUBMIT_ATTEMPTS_MAX) {
-        return reply;
+    boolean holdsLock = false;
+    try {
+      for (int attempt = 1; ; attempt++) {
+        var turn = new Turn();
+        Reply reply = amendNotice(idOrReference, expectedVersion, each -> move.apply(each, turn));
+        if (turn.isOvertaken && awaitTurnToMove()) {
+          holdsLock = true;
+        } else if (!isRefusedAsStale(reply) || attempt >= STALE_SUBMIT_ATTEMPTS_MAX) {
+          return reply;
+        }
+      }
+    } finally {
+      if (holdsLock) {
+        moveLock.unlock();
       }
     }
   }
 
   /**
    * The permission to submit one checked move. It holds no lock during the check, so a party that
-   * answers enquiries slowly delays only the moves that concern it.
+   * does not answer enquiries delays only the moves that concern it.
    */
   public final class Turn {
     private final long movesBeforeCheck = moveCount.get();

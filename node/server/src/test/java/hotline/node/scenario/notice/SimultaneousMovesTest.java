@@ -13,14 +13,20 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two officers of one party move their flights at the same time. */
+/** Officers of one party move their flights at the same time. */
 @GateTest
 class SimultaneousMovesTest {
   @Test
@@ -46,6 +52,23 @@ class SimultaneousMovesTest {
 
       assertSucceeded(requireNonNull(second.get(), "South was not asked: " + first));
       assertThat(first.code()).isEqualTo(RefusalCodes.MOVE_CONFLICTS);
+    }
+  }
+
+  @Test
+  void everyOneOfManyFreeMovesIsApplied(@TempDir Path folder) throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms();
+        ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {
+      Instant start = line.clock.instant().plusSeconds(7_200);
+      List<Callable<Reply>> moves = new ArrayList<>();
+      for (int i = 0; i < 16; i++) {
+        String flight = declare(line, "HAWK" + i, start.plusSeconds(i * 3_600L));
+        moves.add(() -> reschedule(line, flight, 60));
+      }
+
+      for (Future<Reply> reply : officers.invokeAll(moves)) {
+        assertSucceeded(reply.get());
+      }
     }
   }
 
