@@ -240,9 +240,11 @@ public final class AmendmentsChapter implements Chapter {
     long amended =
         demo.parties().stream()
             .flatMap(side -> side.client().notices().notices(false).stream())
+            .filter(notice -> notice.category().equals(DemoNames.TRANSIT_CATEGORY))
             .filter(notice -> notice.own() && notice.version() > 1)
             .count();
     checks.recordCheck(
-        amended == movedNoticeIds.size(), amended + " notices were amended, all by a plan");
+        amended == movedNoticeIds.size(),
+        amended + " notices of the busy hour were amended, all by a plan");
   }
 }
