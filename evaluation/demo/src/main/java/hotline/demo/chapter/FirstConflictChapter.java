@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * another level, and its aircraft moves there.
  */
 public final class FirstConflictChapter implements Chapter {
-  private static final String NORTH_CALLSIGN = "LDM118";
-  private static final String SOUTH_CALLSIGN = "RYR248Z";
+  private static final String NORTH_CALLSIGN = "NOR18";
+  private static final String SOUTH_CALLSIGN = "SOU48";
 
   /** This is about as early as both aircraft are in the recording. */
   private static final Duration TIME_TO_LOSS = Duration.ofSeconds(400);
@@ -85,8 +85,10 @@ public final class FirstConflictChapter implements Chapter {
   }
 
   private void declareAndFindMove(DemoContext demo) {
+    // Under their recorded call signs, the aircraft would be taken for flights of the busy hour.
     DemoEncounter flights =
-        DemoEncounter.of(SwissHours.read(), NORTH_CALLSIGN, SOUTH_CALLSIGN, TIME_TO_LOSS);
+        DemoEncounter.of(SwissHours.read(), "LDM118", "RYR248Z", TIME_TO_LOSS)
+            .lowered(0, NORTH_CALLSIGN, SOUTH_CALLSIGN);
     northAircraft = sky.add(flights.north());
     sky.add(flights.south());
     // The party that declares later must move.
