@@ -33,7 +33,7 @@ public final class RoutineTraffic {
   private static final Clearance FROM_OTHER_AIRCRAFT = new Clearance(8, 700, 210);
 
   /** A flight that is further away than this has no volume in common with another. */
-  private static final Clearance FROM_OTHER_PARTY = new Clearance(10, 1_100, 300);
+  private static final Clearance FROM_OTHER_FLIGHTS = new Clearance(10, 1_100, 300);
 
   /** Tracks are compared at every third point, which is every 30 s. */
   private static final int POINT_STEP = 3;
@@ -95,15 +95,27 @@ public final class RoutineTraffic {
     List<RecordedTrack> north = new ArrayList<>();
     List<RecordedTrack> south = new ArrayList<>();
     for (RecordedTrack track : candidates) {
-      boolean fitsNorth = isClear(track, south, FROM_OTHER_PARTY);
-      boolean fitsSouth = isClear(track, north, FROM_OTHER_PARTY);
+      boolean fitsNorth = isClear(track, south, FROM_OTHER_FLIGHTS);
+      boolean fitsSouth = isClear(track, north, FROM_OTHER_FLIGHTS);
       if (fitsNorth && (!fitsSouth || north.size() <= south.size())) {
         north.add(track);
       } else if (fitsSouth) {
         south.add(track);
       }
     }
-    return Map.of(DemoNames.NORTH, north, DemoNames.SOUTH, south);
+    return Map.of(
+        DemoNames.NORTH, withoutConflicts(north), DemoNames.SOUTH, withoutConflicts(south));
+  }
+
+  /** Omits each flight that may conflict with an earlier one of the same party. */
+  private static List<RecordedTrack> withoutConflicts(List<RecordedTrack> flights) {
+    List<RecordedTrack> kept = new ArrayList<>();
+    for (RecordedTrack flight : flights) {
+      if (isClear(flight, kept, FROM_OTHER_FLIGHTS)) {
+        kept.add(flight);
+      }
+    }
+    return kept;
   }
 
   private static boolean isClear(
