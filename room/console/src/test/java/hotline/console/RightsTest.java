@@ -114,7 +114,7 @@ class RightsTest {
 
   private static final Pattern INCIDENT_OR_CASE_PATH_PATTERN =
       Pattern.compile("(incidents|cases|items|dues)/[^/]+/(.+)");
-  private static final Pattern FORM_ACTION_PATTERN = Pattern.compile("action=\"/act/([^\"]+)\"");
+  private static final Pattern FORM_ACTION_PATTERN = Pattern.compile("action=\"/act/([^\"#]+)");
   @TempDir private Path folder;
   private final FakeLine line = new FakeLine();
   private final Console console = new Console(line);
