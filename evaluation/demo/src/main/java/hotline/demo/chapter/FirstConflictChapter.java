@@ -85,7 +85,8 @@ public final class FirstConflictChapter implements Chapter {
   }
 
   private void declareAndFindMove(DemoContext demo) {
-    // Under their recorded call signs, the aircraft would be taken for flights of the busy hour.
+    // The aircraft are renamed, because the busy hour declares flights under their recorded call
+    // signs, and the nodes would match the aircraft to those flights.
     DemoEncounter flights =
         DemoEncounter.of(SwissHours.read(), "LDM118", "RYR248Z", TIME_TO_LOSS)
             .lowered(0, NORTH_CALLSIGN, SOUTH_CALLSIGN);

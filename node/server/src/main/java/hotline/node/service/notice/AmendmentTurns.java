@@ -90,7 +90,7 @@ public final class AmendmentTurns {
    * Amends a notice with a function that checks the move, and then submits it in its {@link Turn}.
    * The function is called again if the amendment is refused as stale, or if another move has been
    * submitted during the check, because both could have chosen the same free airspace. In the
-   * latter case, other moves wait for the second check, so that it cannot be overtaken again.
+   * latter case, all other moves wait during the second check, so that this one is submitted next.
    */
   public Reply moveNotice(
       String idOrReference,
@@ -115,8 +115,8 @@ public final class AmendmentTurns {
   }
 
   /**
-   * The permission to submit one checked move. It holds no lock during the check, so a party that
-   * does not answer enquiries delays only the moves that concern it.
+   * The permission to submit one checked move. No lock is held during a move's first check, so that
+   * other moves do not wait for its enquiries.
    */
   public final class Turn {
     private final long movesBeforeCheck = moveCount.get();

@@ -84,8 +84,8 @@ final class Census {
 
   /**
    * Counts the platform and virtual threads of this JVM. Numbers in their names are ignored. The
-   * carriers of virtual threads are omitted, because their number is bounded and follows the recent
-   * load. A virtual thread that keeps its carrier is itself counted.
+   * workers of fork-join pools are omitted, because the JDK runs virtual threads on them, and their
+   * number varies with the load. A virtual thread that blocks such a worker is still counted.
    */
   static SortedMap<String, Long> threads(Path scratchFolder) throws IOException {
     Path dump = scratchFolder.resolve("threads.json").toAbsolutePath();
