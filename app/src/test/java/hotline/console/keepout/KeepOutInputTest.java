@@ -22,6 +22,7 @@ import hotline.node.service.keepout.KeepOutParser;
 import hotline.node.service.message.KeepOutGeometry;
 import hotline.node.service.message.KeepOutLabels;
 import hotline.terrain.Terrain;
+import hotline.testkit.GateTest;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -221,6 +222,7 @@ class KeepOutInputTest {
     assertThat(parsed.note().toString()).containsPattern(" \\d% larger");
   }
 
+  @GateTest
   @Test
   void polygonWithManyCornersIsEnclosed() {
     for (int i = 0; i < 60; i++) {
@@ -265,6 +267,7 @@ class KeepOutInputTest {
     }
   }
 
+  @GateTest
   @Test
   void exactFormTypedBackMeansTheSame() {
     for (int i = 0; i < 300; i++) {
@@ -288,6 +291,7 @@ class KeepOutInputTest {
     }
   }
 
+  @GateTest
   @Test
   void roundedFormTypedBackNeverProtectsLess() {
     for (int i = 0; i < 300; i++) {

@@ -18,6 +18,7 @@ import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.testkit.Chance;
+import hotline.testkit.GateTest;
 import hotline.testkit.Suite;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -171,6 +172,7 @@ class DelayedPlanningTest {
     }
   }
 
+  @GateTest
   @Test
   void oracleFindsSuchPairsIfThePlannerIsNotGivenTheDelays() {
     assertThat(IntStream.range(0, 40).anyMatch(seed -> !newPairs(seed, false).isEmpty())).isTrue();

@@ -20,6 +20,7 @@ import hotline.planner.MoveRestrictions;
 import hotline.planner.OtherFlight;
 import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
+import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -247,6 +248,7 @@ class TakeOffCheckTest {
         .isEqualTo(Outcome.NO_KNOWN_CONFLICT);
   }
 
+  @GateTest
   @Test
   void noOptionBringsTwoOwnAircraftWithinTheMinimaAtTheirDelays() {
     Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);

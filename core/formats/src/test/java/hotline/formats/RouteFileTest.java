@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.airspace.Position;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.time.Instant;
@@ -163,6 +164,7 @@ class RouteFileTest {
     assertThatThrownBy(() -> read("(CNL-AB-".repeat(10_001))).hasMessageContaining("more than");
   }
 
+  @GateTest
   @ParameterizedTest
   @ValueSource(strings = {"plan-aftn.txt", "route-basecamp.gpx", "route-little-navmap.gpx"})
   void damagedFileIsReadOrRefusedWithoutQuotingAPerson(String name) throws IOException {

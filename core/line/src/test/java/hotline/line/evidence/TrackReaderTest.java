@@ -8,6 +8,7 @@ import hotline.airspace.Position;
 import hotline.line.evidence.track.EvidenceTrack;
 import hotline.line.evidence.track.EvidenceTrack.Point;
 import hotline.line.evidence.track.TrackReader;
+import hotline.testkit.GateTest;
 import java.nio.charset.Charset;
 import java.time.Instant;
 import java.util.List;
@@ -201,6 +202,7 @@ class TrackReaderTest {
     assertThat(track.aircraft() + track.callSign()).isEmpty();
   }
 
+  @GateTest
   @Test
   void damagedFileIsDrawnOrExplained() {
     Random random = new Random(1);

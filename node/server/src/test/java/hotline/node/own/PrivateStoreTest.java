@@ -17,6 +17,7 @@ import hotline.node.details.DeclaredVolumeStore.Commitments;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
 import hotline.planner.Displacement;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -228,6 +229,7 @@ class PrivateStoreTest {
     assertThat(store.intendedMeetings().partnersOf(second)).isEmpty();
   }
 
+  @GateTest
   @Test
   void expiredRoutesLeaveNoTraceInTheFiles() throws IOException {
     var random = new Random(1);

@@ -32,6 +32,7 @@ class UntrustedFeedInputTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final byte[] MEBIBYTE_OF_ZEROS = new byte[1 << 20];
 
+  @GateTest
   @Test
   void overlongLineIsDiscardedAndNextLineIsRead() throws IOException {
     try (ServerSocket receiver = new ServerSocket(0, 1, LOOPBACK);
