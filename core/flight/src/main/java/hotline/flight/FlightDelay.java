@@ -4,6 +4,7 @@ import hotline.airspace.Position;
 import hotline.flight.Itinerary.Progress;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.SeparationTerms;
+import hotline.planner.Displacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -113,6 +114,13 @@ public final class FlightDelay {
     return Math.abs(delayUs) <= bufferUs(route, terms) || Math.abs(delayUs) > DELAY_MAX_US
         ? 0
         : APPLIED_STEP_US * Math.round((double) delayUs / APPLIED_STEP_US);
+  }
+
+  /** Returns some volumes at the time at which an aircraft with the given delay flies them. */
+  public static List<ExactVolume> delayed(List<ExactVolume> volumes, long delayUs) {
+    return delayUs == 0
+        ? volumes
+        : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes);
   }
 
   private static long bufferUs(FlownRoute route, SeparationTerms terms) {

@@ -85,11 +85,7 @@ public final class PlannerFlights {
 
   /** Returns the volumes of a flight's route at the given delay. */
   public static List<FlightVolume> flownVolumesOf(FlightAirspace airspace, long delayUs) {
-    List<ExactVolume> volumes = airspace.flown().volumes();
-    return toFlightVolumes(
-        delayUs == 0
-            ? volumes
-            : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes));
+    return toFlightVolumes(FlightDelay.delayed(airspace.flown().volumes(), delayUs));
   }
 
   public static List<FlightVolume> toFlightVolumes(List<ExactVolume> volumes) {

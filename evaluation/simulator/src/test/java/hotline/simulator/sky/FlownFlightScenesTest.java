@@ -108,6 +108,41 @@ class FlownFlightScenesTest extends LateRouteScenes {
     assertThat(scene.north.api().submit(unchecked).done()).isFalse();
   }
 
+  /** The aircraft passes the crossing at 900 s. Its flight is declared to pass it at 1,500 s. */
+  @Test
+  void noMoveMakesAnEarlyFlightMeetAnotherAtItsDeclaredTime() {
+    scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
+    String early = declare(600, 102, false);
+    String other = declare("OTHER", route("FL170", 1_200, place(-25, 75), place(25, 75)));
+    scene.playUntil(15);
+    assertThat(lateFlights()).extracting(LateFlight::seconds).containsExactly(-600L);
+    assertThat(isMoved(other, -2_000)).isFalse();
+    assertThat(isMoved(early, 2_000)).isFalse();
+
+    accept(lateFlights().getFirst());
+    assertThat(isMoved(other, -2_000)).isTrue();
+  }
+
+  private boolean isMoved(String flight, long feet) {
+    return scene
+        .north
+        .api()
+        .submit(new NoticeRequest.Shift(flight, feet, 0L, null, null, true))
+        .done();
+  }
+
+  @Test
+  void flightReturnsToItsDeclaredTimeOnceAnEarlyAircraftHasFlownItsRoute() {
+    scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(30).vanishes();
+    var _ = declare(900, 5, false);
+    var _ = declare("OTHER", route("FL150", 630, place(-25, 2), place(25, 2)));
+    scene.playUntil(25);
+    assertThat(meetings()).isEmpty();
+    scene.playUntil(240);
+    assertThat(meetings()).hasSize(1);
+    assertThat(lateFlights()).isEmpty();
+  }
+
   @Test
   void formationAndIntendedMeetingAreExemptAlsoAfterARestartAndARetiming() {
     String tanker = crossing("TANKER", "FL150");

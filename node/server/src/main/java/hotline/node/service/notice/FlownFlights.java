@@ -4,7 +4,6 @@ import hotline.airspace.AgreedMinima;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.FlownRoute;
-import hotline.flight.MovedVolumes;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -13,7 +12,6 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
-import hotline.planner.Displacement;
 import hotline.safetynet.flight.AircraftIdentifiers;
 import hotline.safetynet.picture.TrafficPicture;
 import java.util.HashMap;
@@ -114,14 +112,20 @@ public final class FlownFlights {
         .toList();
   }
 
+  /** Returns the flights whose aircraft are early, at the times of their stored routes. */
+  public List<FlownFlight> earlyAsDeclared(Terms terms) {
+    return delays.current().byFlight().values().stream()
+        .filter(each -> FlightDelay.appliedUs(each.route(), each.us(), terms.separation()) < 0)
+        .map(each -> along(each.flight().entity(), each.route().volumes(), terms))
+        .toList();
+  }
+
   private Prepared prepare(EntityId flight, Source source) {
     Prepared known = prepared.get(flight);
     if (known != null && known.source.equals(source)) {
       return known;
     }
-    List<ExactVolume> route = source.route.volumes();
-    List<ExactVolume> delayed =
-        MovedVolumes.of(route, new Displacement(0, source.delayUs)).orElse(route);
+    List<ExactVolume> delayed = FlightDelay.delayed(source.route.volumes(), source.delayUs);
     return new Prepared(source, new FlownFlight(flight, delayed, source.company, source.minima));
   }
 

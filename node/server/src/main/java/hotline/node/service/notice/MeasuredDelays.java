@@ -66,6 +66,11 @@ final class MeasuredDelays {
     long us() {
       return progress.delayUs();
     }
+
+    /** Returns whether an early aircraft has flown the whole route, which may be flown again. */
+    boolean hasEndedEarlyBy(long nowUs) {
+      return us() < 0 && flight.endUs() + us() <= nowUs;
+    }
   }
 
   /** The delays at one time. A new instance means that they have been measured again. */
@@ -132,7 +137,8 @@ final class MeasuredDelays {
 
   /**
    * Returns the delay of each aircraft. One that fits several flights is flying the one that is
-   * nearest in time. An aircraft whose track is lost or doubtful keeps its last delay.
+   * nearest in time. An aircraft whose track is lost or doubtful keeps its last delay, but an early
+   * one only until the end of its flight.
    */
   private Map<String, Delay> findByTrack(
       TrafficPicture picture, Map<EntityId, Notice> live, Terms terms, long nowUs) {
@@ -156,7 +162,8 @@ final class MeasuredDelays {
         byTrack.values().stream().map(each -> each.flight.entity()).collect(Collectors.toSet());
     earlier.forEach((track, delay) -> {
       if ((!compared.contains(track) || Math.abs(nowUs - delay.foundUs) < KEPT_US)
-          && !measured.contains(delay.flight.entity())) {
+          && !measured.contains(delay.flight.entity())
+          && !delay.hasEndedEarlyBy(nowUs)) {
         byTrack.putIfAbsent(track, delay);
       }
     });

@@ -187,7 +187,7 @@ final class FlightProspects {
   }
 
   private List<ExactVolume> routeOf(FlightAirspace airspace) {
-    return OutlookSurvey.delayed(airspace.flown().volumes(), flight.delayUs());
+    return flight.atItsDelay(airspace.flown().volumes());
   }
 
   Stream<Contact<Source>> conflictsAfter(Displacement move) {

@@ -4,8 +4,8 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
-import hotline.flight.MovedVolumes;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -136,9 +136,7 @@ record MovableFlight(
 
   /** Returns some volumes of this flight at the time at which its aircraft flies them. */
   List<ExactVolume> atItsDelay(List<ExactVolume> volumes) {
-    return delayUs == 0
-        ? volumes
-        : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes);
+    return FlightDelay.delayed(volumes, delayUs);
   }
 
   /** Returns whether this flight, if it is among the given ones, meets another after a move. */

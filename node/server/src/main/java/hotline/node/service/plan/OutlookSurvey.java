@@ -3,11 +3,11 @@ package hotline.node.service.plan;
 import hotline.alarms.TitleNames;
 import hotline.api.query.OutlookApi.NearbyKind;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.MoveOutlook;
 import hotline.flight.MoveOutlook.Gap;
 import hotline.flight.MoveOutlook.Traffic;
-import hotline.flight.MovedVolumes;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -20,7 +20,6 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.UntimelyFlight;
 import hotline.node.watch.keepout.KeepOutObstacle;
-import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -99,7 +98,8 @@ final class OutlookSurvey {
     FlownFlight self = node.flown().along(flight.ref().entity(), sample, terms);
     for (NoticeRef ref : near) {
       FlightAirspace airspace = node.store().ownAirspace(ref);
-      List<ExactVolume> route = delayed(airspace.flown().volumes(), delaysUs.getOrDefault(ref, 0L));
+      List<ExactVolume> route =
+          FlightDelay.delayed(airspace.flown().volumes(), delaysUs.getOrDefault(ref, 0L));
       Extents lost = route.isEmpty() ? extents.get(ref) : null;
       if (lost != null) {
         addUnknown(context.party(), ref.entity(), lost);
@@ -109,12 +109,6 @@ final class OutlookSurvey {
                 sourceOf(NearbyKind.FLIGHT, context.party(), ref.entity()), route, false));
       }
     }
-  }
-
-  static List<ExactVolume> delayed(List<ExactVolume> route, long delayUs) {
-    return delayUs == 0
-        ? route
-        : MovedVolumes.of(route, new Displacement(0, delayUs)).orElse(route);
   }
 
   /** Adds the flights that are airborne outside their time, and so may be anywhere on their way. */

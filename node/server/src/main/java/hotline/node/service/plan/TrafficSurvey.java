@@ -86,6 +86,7 @@ final class TrafficSurvey {
   private final Terms terms;
   private final MoveLimits moveLimits;
   private final KeepOutRestrictions keepOuts;
+  private final EarlyFlightRestrictions earlyFlights;
   private final AllocatedMoves levels;
 
   private final SortedMap<NoticeRef, MovableFlight> movableFlights = new TreeMap<>();
@@ -148,6 +149,7 @@ final class TrafficSurvey {
     enquiryClient = factory.enquiries();
     terms = context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
     keepOuts = new KeepOutRestrictions(context, terms);
+    earlyFlights = new EarlyFlightRestrictions(factory.flown(), terms);
     Planning agreed = terms.planning();
     MoveLimits usual =
         new MoveLimits(
@@ -391,6 +393,9 @@ final class TrafficSurvey {
       List<List<NoticeRef>> groups,
       long nowUs) {
     keepOuts.update(nowUs);
+    if (!ignoresRoutes) {
+      earlyFlights.update();
+    }
     flownFlights = factory.endsOwnMeetings() ? factory.flown().all(terms) : List.of();
     List<OwnFlight<NoticeRef>> flights =
         new ArrayList<>(movableFlights.values().stream().map(converter).toList());
@@ -455,7 +460,8 @@ final class TrafficSurvey {
   /**
    * Returns whether the parties' conditions permit a move. A move is forbidden if a party's
    * condition allows the flight now, but would not allow it after the move. No move may end in the
-   * airspace of a flight that is airborne outside its time, or lead into a keep-out.
+   * airspace of a flight that is airborne outside its time, meet an early flight at its declared
+   * time, or lead into a keep-out.
    */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
@@ -469,7 +475,9 @@ final class TrafficSurvey {
         return Permission.OCCUPIED;
       }
     }
-    if (keepOuts.forbids(flight, move) || flight.meetsAnyAfter(move, flownFlights)) {
+    if (keepOuts.forbids(flight, move)
+        || earlyFlights.forbids(flight, move)
+        || flight.meetsAnyAfter(move, flownFlights)) {
       return Permission.OCCUPIED;
     }
     Notice notice = flight.notice();
