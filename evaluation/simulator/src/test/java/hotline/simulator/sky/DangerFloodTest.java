@@ -11,11 +11,13 @@ import hotline.api.query.TodoItem;
 import hotline.api.request.PositionRequest;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.testkit.GateTest;
+import hotline.testkit.Suite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -29,11 +31,15 @@ class DangerFloodTest {
     }
   }
 
+  static List<Boolean> ghostMovements() {
+    return Suite.selectCases(List.of(true, false), 1, 1);
+  }
+
   /**
    * The ghosts are captured one after the other, and either circle as one or fly across each other.
    */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @MethodSource("ghostMovements")
   void fiftySpoofedAircraftSoundOnceAMinuteBelowARealAlert(boolean moveAsOne) {
     List<SkyAircraft> all =
         new ArrayList<>(

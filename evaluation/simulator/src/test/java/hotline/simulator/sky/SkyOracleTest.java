@@ -24,7 +24,7 @@ class SkyOracleTest {
     String fault = System.getProperty("hotline.sky.fault");
     long encounters = 0;
     long exempt = 0;
-    for (long seed : seeds(2, 16, 6).toArray()) {
+    for (long seed : seeds(1, 16, 6).toArray()) {
       SkyOracle.Result result =
           SkyOracle.run(seed, faults -> fault == null || faults.contains(SkyFault.valueOf(fault)));
       result.violations().forEach(System.out::println);

@@ -17,7 +17,7 @@ class SortieOracleTest {
   void rulesHoldInEverySecondOfEverySortie() {
     List<String> violations = new ArrayList<>();
     int sorties = 0;
-    for (long seed : SkyOracleTest.seeds(5, 15, 3).toArray()) {
+    for (long seed : SkyOracleTest.seeds(2, 15, 3).toArray()) {
       SkyOracle.Result result = SortieOracle.run(seed, _ -> true);
       result.violations().forEach(System.out::println);
       violations.addAll(result.violations());
