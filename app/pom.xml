@@ -13,6 +13,8 @@
   <properties>
     <test.parallel>false</test.parallel>
     <test.forks>2</test.forks>
+    <!-- In this order, the slow CommandsTest starts early, and the other JVM is not left idle at the end. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- The toolchain's JDK, if Maven runs on an older one. -->
     <summary.java>java</summary.java>
   </properties>

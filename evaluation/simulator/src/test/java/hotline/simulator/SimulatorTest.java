@@ -34,6 +34,7 @@ class SimulatorTest {
           .boxed()
           .toList();
 
+  @GateTest
   @Test
   void shortRunPassesAndIsDeterministic() {
     SeedRun.Result firstRun = runWithShortFaultPhase(7);
