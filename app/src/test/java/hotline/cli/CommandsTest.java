@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.request.WatchRequest;
 import hotline.cli.client.LineClient;
 import hotline.cli.command.ExitCode;
+import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -387,6 +388,7 @@ class CommandsTest {
         .isEqualTo(ExitCode.USAGE);
   }
 
+  @GateTest
   @Test
   void incidentIsClosedByAllPartiesAndReopenedByOne() {
     String opened =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.testkit.GateTest;
 import hotline.text.Language;
 import hotline.text.Sentence;
 import java.util.Arrays;
@@ -91,6 +92,7 @@ class ReadingPathsTest {
         .isEmpty();
   }
 
+  @GateTest
   @Test
   void officersPathNamesOnlyControlsThatExist() {
     List<String> texts =

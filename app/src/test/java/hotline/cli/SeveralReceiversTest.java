@@ -55,6 +55,7 @@ class SeveralReceiversTest {
     assertThat(result.at("/recording/notes").toString()).doesNotContain("Jumps");
   }
 
+  @GateTest
   @Test
   void countersWithAnyOriginsGiveTheTrueDuration() throws IOException {
     for (int i = 0; i < 20; i++) {

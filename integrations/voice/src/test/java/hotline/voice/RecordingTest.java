@@ -74,6 +74,7 @@ class RecordingTest {
     }
   }
 
+  @GateTest
   @Test
   void truncatedOrExtendedProofFileIsRefused() {
     for (int length = 0; length <= proof.length + 1; length += length < proof.length - 9 ? 7 : 1) {

@@ -18,6 +18,7 @@ import hotline.console.incident.TrackComparison;
 import hotline.console.map.TrackMap;
 import hotline.console.page.PageContext;
 import hotline.console.page.ScreenState;
+import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,6 +71,7 @@ class IncidentPictureTest {
         PageContext.forPresent(line, request, null, new ScreenState()), INCIDENT, List.of(parties));
   }
 
+  @GateTest
   @Test
   void clockDifferenceIsFoundDespiteABiasInAnyDirectionAndWithoutCallSigns() {
     Random random = new Random(7);

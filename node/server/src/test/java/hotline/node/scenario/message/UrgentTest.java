@@ -14,6 +14,7 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.SequencerState;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,7 @@ class UrgentTest {
     }
   }
 
+  @GateTest
   @Test
   void stopWorksWithoutTermsAndStaysAcknowledgedAfterRestart() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start()) {

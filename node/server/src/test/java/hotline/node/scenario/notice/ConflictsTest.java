@@ -16,6 +16,7 @@ import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,6 +145,7 @@ public class ConflictsTest {
     }
   }
 
+  @GateTest
   @Test
   void conflictAnsweredUnableStaysOpenAndShowsTheAnswer() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
@@ -221,6 +223,7 @@ public class ConflictsTest {
     }
   }
 
+  @GateTest
   @Test
   void secondAmendmentIsRefusedWhileTheFirstIsQueued() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {

@@ -17,6 +17,7 @@ import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.DangerKind;
+import hotline.testkit.GateTest;
 import hotline.text.BadInput;
 import hotline.traffic.report.Place;
 import hotline.traffic.watch.Cause;
@@ -225,6 +226,7 @@ class EncounterStoreTest {
         .containsExactly(800L, 500L);
   }
 
+  @GateTest
   @Test
   void floodDisplacesOnlyItsOwnKindAndExpiryAlsoRemovesWatchedTime() throws IOException {
     saveAlert(1, 0, 1);
