@@ -112,7 +112,10 @@ public final class FlownFlights {
         .toList();
   }
 
-  /** Returns the flights whose aircraft are early, at the times of their stored routes. */
+  /**
+   * Returns the flights whose aircraft are ahead of schedule. Unlike in {@link #all}, their routes
+   * are not shifted to the measured time.
+   */
   public List<FlownFlight> earlyAsDeclared(Terms terms) {
     return delays.current().byFlight().values().stream()
         .filter(each -> FlightDelay.appliedUs(each.route(), each.us(), terms.separation()) < 0)

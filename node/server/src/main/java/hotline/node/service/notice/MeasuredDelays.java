@@ -67,7 +67,7 @@ final class MeasuredDelays {
       return progress.delayUs();
     }
 
-    /** Returns whether an early aircraft has flown the whole route, which may be flown again. */
+    /** Returns whether the aircraft is early, and should have reached the end of its flight. */
     boolean hasEndedEarlyBy(long nowUs) {
       return us() < 0 && flight.endUs() + us() <= nowUs;
     }

@@ -13,12 +13,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Keeps moves clear of the declared time of this party's early flights. An aircraft that seems to
- * be early may be making an undeclared flight along the same route, so the declared flight may
- * still follow.
+ * Forbids moves that would conflict with an early flight of this party at its declared time. A
+ * flight is early if an aircraft has been seen on its route ahead of schedule. That aircraft may be
+ * making another, undeclared flight, in which case the declared flight is still to come.
  *
- * <p>The planner itself sees such a flight only at its measured time. Given both times as one
- * flight, it would let an existing conflict at one of them excuse a new conflict at the other.
+ * <p>The planner is given an early flight only at its measured time. It tolerates two own flights
+ * that already conflict, so if it were given both times as one flight, a conflict at one time would
+ * allow a move to create a conflict at the other.
  *
  * <p>This class is not thread-safe.
  */
@@ -34,7 +35,7 @@ final class EarlyFlightRestrictions {
     this.terms = terms;
   }
 
-  /** Reads the flights for one search or check. */
+  /** Reads this party's current flights. Call it before each search for moves or check of moves. */
   void update() {
     knownFlights.clear();
     early = flown.earlyAsDeclared(terms);
@@ -42,7 +43,10 @@ final class EarlyFlightRestrictions {
         early.isEmpty() ? early : Stream.concat(early.stream(), flown.all(terms).stream()).toList();
   }
 
-  /** Returns whether two flights meet after a move if the early ones keep their declared times. */
+  /**
+   * Returns whether the moved flight would conflict with another of this party, if either is early
+   * but flies at its declared time.
+   */
   boolean forbids(MovableFlight flight, Displacement move) {
     List<FlownFlight> avoided = flight.delayUs() < 0 ? earlyAndFlown : early;
     return !avoided.isEmpty()
@@ -55,7 +59,10 @@ final class EarlyFlightRestrictions {
             .isPresent();
   }
 
-  /** Returns a flight on a moved route. Its call signs are read from the database only once. */
+  /**
+   * Returns the flight as it would be flown along the given route. The first result for each flight
+   * is cached, so that its call signs are not read from the database for every move.
+   */
   private FlownFlight along(MovableFlight flight, List<ExactVolume> route) {
     EntityId id = flight.notice() == null ? flight.ref().entity() : flight.notice().entity();
     return knownFlights.computeIfAbsent(id, _ -> flown.along(id, route, terms)).along(route);

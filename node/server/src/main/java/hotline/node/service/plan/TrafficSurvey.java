@@ -460,8 +460,8 @@ final class TrafficSurvey {
   /**
    * Returns whether the parties' conditions permit a move. A move is forbidden if a party's
    * condition allows the flight now, but would not allow it after the move. No move may end in the
-   * airspace of a flight that is airborne outside its time, meet an early flight at its declared
-   * time, or lead into a keep-out.
+   * airspace of a flight that is airborne outside its time, or lead into a keep-out. See also
+   * {@link EarlyFlightRestrictions}.
    */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
