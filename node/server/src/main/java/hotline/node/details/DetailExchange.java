@@ -23,7 +23,6 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
-import hotline.node.config.NodeConfig;
 import hotline.node.details.ExchangeStore.DisclosureLogEntry;
 import hotline.node.keys.PartyKeys;
 import hotline.node.peer.Claimed;
@@ -99,7 +98,9 @@ public final class DetailExchange {
 
   public record DetailsSetup(
       LineId line,
-      NodeConfig config,
+      String party,
+      String node,
+      Predicate<String> runsFullNode,
       PartyKeys keys,
       Keyring keyring,
       LocalRecord record,
@@ -235,7 +236,7 @@ public final class DetailExchange {
   /** Returns whether a party has signed a document of this type for this party and line. */
   public boolean isAuthenticDocumentFrom(Document document, String party, DocumentType type) {
     return document.header().from().equals(party)
-        && isAuthentic(document, type, setup.line(), setup.config().party(), setup.keyring());
+        && isAuthentic(document, type, setup.line(), setup.party(), setup.keyring());
   }
 
   /** Returns whether a document is of this type, line and recipient, and signed by its sender. */
@@ -258,8 +259,8 @@ public final class DetailExchange {
     Document.Header header =
         new Document.Header(
             setup.line(),
-            setup.config().party(),
-            setup.config().node(),
+            setup.party(),
+            setup.node(),
             recipientParty,
             type,
             Nonce.of(nonce),
@@ -273,7 +274,7 @@ public final class DetailExchange {
       return PeerProblems.problem(422, RefusalCodes.MALFORMED, "This is not a signed request.");
     }
     String requester = document.header().from();
-    if (requester.equals(setup.config().party())
+    if (requester.equals(setup.party())
         || !isAuthenticDocumentFrom(document, requester, DocumentType.DETAIL_REQUEST)) {
       return PeerProblems.problem(
           403,
@@ -333,7 +334,7 @@ public final class DetailExchange {
           422, RefusalCodes.MALFORMED, "The body is not a signed telemetry document.");
     }
     String party = document.header().from();
-    if (party.equals(setup.config().party())
+    if (party.equals(setup.party())
         || !isAuthenticDocumentFrom(document, party, DocumentType.TELEMETRY)) {
       return PeerProblems.problem(
           403,
@@ -380,7 +381,7 @@ public final class DetailExchange {
     DisclosurePolicy disclosure =
         new DisclosurePolicy(
             setup.line(),
-            setup.config().party(),
+            setup.party(),
             disclosureSecret,
             new DisclosurePolicy.DisclosureLimits(
                 terms.granularity(), terms.limits(), terms.separation().datumMarginFt()));
@@ -435,6 +436,6 @@ public final class DetailExchange {
    * Returns whether a party answers requests for details. If not, its conflicts remain possible.
    */
   boolean canAsk(String party) {
-    return setup.config().runsFullNode(party);
+    return setup.runsFullNode().test(party);
   }
 }

@@ -176,7 +176,7 @@ final class OmissionMonitor {
   /** Queues a recorded statement if it may disclose another party's volume. This does not block. */
   void onRecorded(Statement statement) {
     if (statement.header().kind() == Kind.DISCLOSURE.code()
-        && !statement.header().chain().party().equals(setup.config().party())
+        && !statement.header().chain().party().equals(setup.party())
         && disclosures.offer(statement)) {
       onWork.run();
     }

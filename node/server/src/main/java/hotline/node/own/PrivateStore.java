@@ -6,6 +6,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.details.DeclaredVolumeStore.Commitments;
 import hotline.node.details.ExchangeStore;
+import hotline.node.service.message.HandoverNoteStore;
 import hotline.node.store.NodeDatabase;
 import java.io.Closeable;
 import java.io.IOException;

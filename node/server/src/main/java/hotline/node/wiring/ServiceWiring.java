@@ -109,7 +109,9 @@ final class ServiceWiring implements Closeable {
               data,
               new DetailExchange.DetailsSetup(
                   baseWiring.genesis().lineId(),
-                  config,
+                  config.party(),
+                  config.node(),
+                  config::runsFullNode,
                   baseWiring.keys(),
                   context.keyring(),
                   context.record(),

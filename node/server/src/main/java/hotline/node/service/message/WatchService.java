@@ -15,7 +15,6 @@ import hotline.line.watch.Watch;
 import hotline.node.base.Micros;
 import hotline.node.facts.RecordFacts;
 import hotline.node.message.StatementText;
-import hotline.node.own.HandoverNoteStore;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;

@@ -1,4 +1,4 @@
-package hotline.node.own;
+package hotline.node.service.message;
 
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>This class is thread-safe. Reading never waits for the disk.
  */
 public final class HandoverNoteStore {
-  static final String CREATE_TABLE_SQL =
+  public static final String CREATE_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS handover_note (mode TEXT NOT NULL, post TEXT NOT NULL,"
           + " note TEXT NOT NULL, PRIMARY KEY (mode, post)) STRICT";
 
@@ -22,7 +22,7 @@ public final class HandoverNoteStore {
   private final NodeDatabase database;
   private final Map<Key, String> notes = new ConcurrentHashMap<>();
 
-  HandoverNoteStore(NodeDatabase database) throws IOException {
+  public HandoverNoteStore(NodeDatabase database) throws IOException {
     this.database = database;
     database
         .read(
