@@ -40,6 +40,11 @@
     <module>node/urgent</module>
     <module>node/replica</module>
     <module>node/web</module>
+    <module>node/exchange</module>
+    <module>node/services</module>
+    <module>node/flights</module>
+    <module>node/watch</module>
+    <module>node/incidents</module>
     <module>node/server</module>
     <module>room/console</module>
     <module>evaluation/simulator</module>
@@ -98,6 +103,11 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-exchange</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-services</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-flights</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-watch</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-incidents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-simulator</artifactId><version>${project.version}</version></dependency>

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hotline-server</artifactId>
-  <description>The services, the live watch and the settings, assembled into a node.</description>
+  <description>Assembles the modules of a node, and holds the services that join several subjects.</description>
 
   <properties>
     <test.parallel>false</test.parallel>
@@ -17,23 +17,12 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-atlas</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-formats</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-exchange</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-services</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-flights</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-watch</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-incidents</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-flight</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-positions</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
-    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></dependency>
-    <dependency><groupId>org.tukaani</groupId><artifactId>xz</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>jul-to-slf4j</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-jdk-platform-logging</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>

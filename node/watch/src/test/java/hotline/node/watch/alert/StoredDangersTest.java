@@ -36,7 +36,7 @@ class StoredDangersTest {
     List<String> dump =
         Files.readAllLines(
             ProjectRoot.resolve(
-                "node/server/src/test/resources/hotline/node/watch/alert/alerts-0.6.0.sql"));
+                "node/watch/src/test/resources/hotline/node/watch/alert/alerts-0.6.0.sql"));
     NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, dump).close();
     return file;
   }

@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.10.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-exchange</artifactId>
+  <description>Exchanges declared volumes with other parties, and finds their conflicts.</description>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId></dependency>
+  </dependencies>
+</project>

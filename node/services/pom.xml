@@ -1,0 +1,27 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>hotline</groupId>
+    <artifactId>hotline</artifactId>
+    <version>0.10.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>hotline-services</artifactId>
+  <description>The settings, and the services for messages, terms, status and the record.</description>
+
+  <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-atlas</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-formats</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-connectors</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-safetynet</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-alarms</artifactId></dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
+  </dependencies>
+</project>
