@@ -29,7 +29,8 @@ class ReleasedClassesTest {
     "V0_5_0, 323",
     "V0_6_0, 327",
     "V0_7_0, 331",
-    "V0_8_0, 331"
+    "V0_8_0, 331",
+    "V0_9_0, 331"
   })
   void releasedPublicApiIsStillAvailable(Released release, int classes) throws IOException {
     Map<String, Set<String>> released = new LinkedHashMap<>();

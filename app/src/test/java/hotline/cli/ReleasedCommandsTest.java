@@ -35,7 +35,8 @@ class ReleasedCommandsTest {
     "V0_5_0, 266",
     "V0_6_0, 274",
     "V0_7_0, 281",
-    "V0_8_0, 288"
+    "V0_8_0, 288",
+    "V0_9_0, 297"
   })
   void everyReleasedCommandAndFlagIsStillAccepted(Released release, int commands)
       throws IOException {

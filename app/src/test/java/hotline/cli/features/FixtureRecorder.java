@@ -42,6 +42,7 @@ final class FixtureRecorder {
       recordLine(release, results, "trial", each -> TrialFixture.write(release, each));
       recordLine(release, results, "evidence", EvidenceLine::write);
       recordLine(release, results, "broad", BroadLine::write);
+      recordLine(release, results, "sorties", SortieLine::write);
       recordLine(release, results, "strips", StripLine::write);
       recordLine(release, results, "rules-4", Rules4Line::write);
       recordLine(release, results, "urgent-profile", UrgentProfileLine::write);

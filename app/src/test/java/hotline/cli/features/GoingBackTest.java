@@ -122,6 +122,18 @@ class GoingBackTest {
   }
 
   @ParameterizedTest
+  @EnumSource(from = "V0_9_0")
+  void releaseOpensSortiesAndTheirPrivateState(Released release) throws Exception {
+    try (LineSite site = new LineSite(CURRENT, line)) {
+      SortieLine.write(site);
+    }
+    try (ReleaseBuild build = ReleaseBuild.obtain(release);
+        LineSite site = new LineSite(build, line)) {
+      SortieLine.assertOpensWhole(site, true);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(from = "V0_3_0")
   void releaseOpensEverythingAndRetainsEveryRestriction(Released release) throws Exception {
     useEveryFeature();

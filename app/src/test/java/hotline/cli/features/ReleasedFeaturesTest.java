@@ -104,6 +104,16 @@ class ReleasedFeaturesTest {
   }
 
   @ParameterizedTest
+  @EnumSource(from = "V0_9_0")
+  void sortiesAndTheirPrivateStateOpenWhole(Released release, @TempDir Path folder)
+      throws Exception {
+    release.unpackZip("sorties.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      SortieLine.assertOpensWhole(site, false);
+    }
+  }
+
+  @ParameterizedTest
   @EnumSource(from = "V0_7_0")
   void trialRemainsATrial(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("trial.zip", folder);
