@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operations;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.node.base.DiskThread;
 import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.GateTest;
@@ -87,7 +88,8 @@ class ArchitectureTest {
     "transport, text airspace record line api",
     "urgent, text airspace record line api transport",
     "replica, text record line api transport",
-    "web, text record line api voice oidc transport"
+    "web, text record line api voice oidc transport",
+    "exchange, text airspace record line api transport replica"
   })
   void moduleOfTheNodeDependsOnlyOnTheListedModules(String module, String dependencies) {
     assertThat(
@@ -280,6 +282,18 @@ class ArchitectureTest {
         target -> target.getOwner().getName().matches("hotline\\.(flight|node\\.own)\\..*"),
         type -> type.getName().startsWith("hotline.simulator."),
         Void.class);
+  }
+
+  /** Any other caller could pass a private route to whatever commits or discloses volumes. */
+  @Test
+  void onlyTheModelOfAFlightAndTheirStoreProduceDeclaredVolumes() {
+    assertThat(
+            MAIN_CLASSES
+                .get(DeclaredVolumes.class)
+                .getMethod("forDisclosure", List.class)
+                .getAccessesToSelf())
+        .extracting(access -> access.getOriginOwner().getSimpleName())
+        .containsOnly("FlightAirspace", "DeclaredVolumeStore");
   }
 
   /** Any other call of the constructor could drop a member that is added later. */

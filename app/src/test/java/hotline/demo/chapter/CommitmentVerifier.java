@@ -9,6 +9,7 @@ import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.keys.PartyKeys;
@@ -85,7 +86,9 @@ final class CommitmentVerifier {
                 each.header().line(),
                 each.header().chain().party(),
                 new NoticeRef(notice.entity(), notice.version()));
-        return Commitment.of(subject, volumes, secret).root().equals(notice.commitment());
+        return Commitment.of(subject, DeclaredVolumes.forDisclosure(volumes), secret)
+            .root()
+            .equals(notice.commitment());
       }
     }
     return false;

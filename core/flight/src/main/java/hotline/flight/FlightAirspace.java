@@ -3,6 +3,7 @@ package hotline.flight;
 import hotline.airspace.Footprint;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
 import hotline.planner.LevelChange;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  *     its blocks. It is included in {@code flown}.
  */
 public record FlightAirspace(
-    List<ExactVolume> declared, FlownRoute flown, Form form, long localShiftUs) {
+    DeclaredVolumes declared, FlownRoute flown, Form form, long localShiftUs) {
   /** How the declared volumes relate to the route. */
   public enum Form {
     /** The route is declared. */
@@ -41,8 +42,9 @@ public record FlightAirspace(
   /** The airspace of a flight whose volumes this node does not have. */
   public static final FlightAirspace UNKNOWN = exact(List.of());
 
-  public FlightAirspace {
-    declared = List.copyOf(declared);
+  private FlightAirspace(
+      List<ExactVolume> declared, FlownRoute flown, Form form, long localShiftUs) {
+    this(DeclaredVolumes.forDisclosure(declared), flown, form, localShiftUs);
   }
 
   private FlightAirspace(List<ExactVolume> declared, FlownRoute flown, Form form) {

@@ -43,7 +43,7 @@ public final class Commitment {
    * @throws IllegalArgumentException unless there are 1 to {@link #VOLUMES_MAX} volumes
    */
   public static Commitment of(
-      CommitmentSubject subject, List<ExactVolume> exactVolumes, DisclosureSecret secret) {
+      CommitmentSubject subject, DeclaredVolumes exactVolumes, DisclosureSecret secret) {
     if (exactVolumes.isEmpty() || exactVolumes.size() > VOLUMES_MAX) {
       throw new IllegalArgumentException(
           "a commitment must have 1 to " + VOLUMES_MAX + " volumes, not " + exactVolumes.size());

@@ -4,8 +4,8 @@ import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Opening;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.Limits;
@@ -62,11 +62,11 @@ public final class DisclosurePolicy {
      * Returns the exact volumes of one of this party's notices, in the order in which they were
      * hashed into its commitment.
      */
-    Optional<List<ExactVolume>> ownVolumes(NoticeRef notice);
+    Optional<DeclaredVolumes> ownVolumes(NoticeRef notice);
 
     /** Returns the commitment to a notice's volumes. A source may cache it. */
     default Commitment commitmentTo(
-        CommitmentSubject subject, List<ExactVolume> volumes, DisclosureSecret secret) {
+        CommitmentSubject subject, DeclaredVolumes volumes, DisclosureSecret secret) {
       return Commitment.of(subject, volumes, secret);
     }
   }
@@ -172,7 +172,7 @@ public final class DisclosurePolicy {
    */
   private Decision discloseIntersectingVolumes(
       RecordedNotice recorded, Extents requesterExtents, NoticeSource source, int remainingBytes) {
-    List<ExactVolume> volumes = source.ownVolumes(recorded.notice()).orElse(List.of());
+    DeclaredVolumes volumes = source.ownVolumes(recorded.notice()).orElse(DeclaredVolumes.NONE);
     if (volumes.isEmpty() || volumes.size() > recorded.leaves()) {
       return new Decision.Withhold(WithholdReason.VOLUMES_MISSING);
     }

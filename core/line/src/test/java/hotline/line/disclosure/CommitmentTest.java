@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Opening;
@@ -41,7 +42,10 @@ class CommitmentTest {
     CommitmentSubject subject = RandomVolumes.randomCommitmentSubject(chance, "north");
     List<ExactVolume> volumes = RandomVolumes.randomVolumes(chance, 9);
     Commitment commitment =
-        Commitment.of(subject, volumes, RandomVolumes.randomDisclosureSecret(chance));
+        Commitment.of(
+            subject,
+            DeclaredVolumes.forDisclosure(volumes),
+            RandomVolumes.randomDisclosureSecret(chance));
     Hash root = commitment.root();
     int leaves = commitment.leafCount();
     assertThat(Commitment.isValidLeafCount(leaves)).isTrue();
@@ -74,7 +78,10 @@ class CommitmentTest {
     CommitmentSubject subject = RandomVolumes.randomCommitmentSubject(chance, "north");
     List<ExactVolume> volumes = RandomVolumes.randomVolumes(chance, 5);
     Commitment commitment =
-        Commitment.of(subject, volumes, RandomVolumes.randomDisclosureSecret(chance));
+        Commitment.of(
+            subject,
+            DeclaredVolumes.forDisclosure(volumes),
+            RandomVolumes.randomDisclosureSecret(chance));
     byte[] bytes =
         commitment.createOpening((int) chance.between(0, volumes.size() - 1)).encoded().encode();
     for (int i = 0; i < 60; i++) {
@@ -99,7 +106,7 @@ class CommitmentTest {
     CommitmentSubject subject = RandomVolumes.randomCommitmentSubject(chance, "north");
     List<ExactVolume> volumes = RandomVolumes.randomVolumes(chance, 6);
     DisclosureSecret secret = RandomVolumes.randomDisclosureSecret(chance);
-    Commitment commitment = Commitment.of(subject, volumes, secret);
+    Commitment commitment = Commitment.of(subject, DeclaredVolumes.forDisclosure(volumes), secret);
     for (int volumeIndex = 0; volumeIndex < volumes.size(); volumeIndex++) {
       String openingHex =
           HexFormat.of().formatHex(commitment.createOpening(volumeIndex).encoded().encode());
@@ -125,7 +132,9 @@ class CommitmentTest {
         LongStream.range(0, 8).mapToObj(i -> RandomVolumes.randomVolume(Chance.of(i))).toList();
     int[] leaves = {4, 4, 4, 4, 8, 8, 8, 8};
     for (int count = 1; count <= 8; count++) {
-      Commitment commitment = Commitment.of(subject, eightVolumes.subList(0, count), secret);
+      Commitment commitment =
+          Commitment.of(
+              subject, DeclaredVolumes.forDisclosure(eightVolumes.subList(0, count)), secret);
       assertThat(commitment.leafCount()).isEqualTo(leaves[count - 1]);
       assertThat(Commitment.paddedLeafCount(count)).isEqualTo(leaves[count - 1]);
       // The length of an opening depends only on its volume and the depth of the tree, not on the
@@ -135,7 +144,10 @@ class CommitmentTest {
               - commitment.createOpening(0).volumeBytes().length;
       assertThat(overheadBytes)
           .isEqualTo(
-              Commitment.of(subject, eightVolumes.subList(0, leaves[count - 1]), secret)
+              Commitment.of(
+                          subject,
+                          DeclaredVolumes.forDisclosure(eightVolumes.subList(0, leaves[count - 1])),
+                          secret)
                       .createOpening(0)
                       .encoded()
                       .encode()
@@ -165,7 +177,7 @@ class CommitmentTest {
         .isNotEqualTo(RandomVolumes.randomDisclosureSecret(chance).deriveSalt(subject, 0));
     assertThat(secret.toString()).isEqualTo("DisclosureSecret[hidden]");
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> Commitment.of(subject, List.of(), secret));
+        .isThrownBy(() -> Commitment.of(subject, DeclaredVolumes.forDisclosure(List.of()), secret));
   }
 
   private static Decoded<Opening> decodeOpening(byte[] bytes) {

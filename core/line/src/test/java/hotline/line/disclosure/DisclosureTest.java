@@ -14,6 +14,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer.DisclosureResult;
@@ -64,8 +65,8 @@ class DisclosureTest {
         }
 
         @Override
-        public Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) {
-          return Optional.ofNullable(southVolumes.get(notice));
+        public Optional<DeclaredVolumes> ownVolumes(NoticeRef notice) {
+          return Optional.ofNullable(southVolumes.get(notice)).map(DeclaredVolumes::forDisclosure);
         }
       };
 
@@ -423,7 +424,10 @@ class DisclosureTest {
   private void declareNotice(
       String party, NoticeRef notice, boolean isLive, List<ExactVolume> volumes) {
     Commitment commitment =
-        Commitment.of(new CommitmentSubject(LINE_ID, party, notice), volumes, DISCLOSURE_SECRET);
+        Commitment.of(
+            new CommitmentSubject(LINE_ID, party, notice),
+            DeclaredVolumes.forDisclosure(volumes),
+            DISCLOSURE_SECRET);
     recordedNotices.put(
         notice,
         new RecordedNotice(

@@ -17,6 +17,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.VolumeCodec;
@@ -78,7 +79,7 @@ class DisclosureVectorsTest {
         List.of(outlineVolume(), circleVolume(), circleVolume(), circleVolume(), circleVolume());
     CommitmentSubject subject = new CommitmentSubject(LINE_ID, "south", REQUESTED_NOTICE);
     DisclosureSecret secret = new DisclosureSecret(DISCLOSURE_SECRET_BYTES);
-    Commitment commitment = Commitment.of(subject, volumes, secret);
+    Commitment commitment = Commitment.of(subject, DeclaredVolumes.forDisclosure(volumes), secret);
     StringJoiner items = new StringJoiner(",\n");
     for (int item = 0; item < commitment.leafCount(); item++) {
       items.add(
@@ -218,8 +219,8 @@ class DisclosureVectorsTest {
     }
 
     @Override
-    public Optional<List<ExactVolume>> ownVolumes(NoticeRef ref) {
-      return findRecordedNotice(ref).map(_ -> volumes);
+    public Optional<DeclaredVolumes> ownVolumes(NoticeRef ref) {
+      return findRecordedNotice(ref).map(_ -> volumes).map(DeclaredVolumes::forDisclosure);
     }
   }
 

@@ -12,6 +12,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Opening;
 import hotline.line.disclosure.DetailAnswer.DisclosureResult;
@@ -43,7 +44,7 @@ class RepeatedVolumeTest {
   private static Commitment commit(long secretSeed) {
     return Commitment.of(
         new CommitmentSubject(LINE, "south", NOTICE),
-        List.of(VOLUME),
+        DeclaredVolumes.forDisclosure(List.of(VOLUME)),
         RandomVolumes.randomDisclosureSecret(Chance.of(secretSeed)));
   }
 

@@ -18,6 +18,7 @@ import hotline.line.body.MessageBody;
 import hotline.line.body.NoticeBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
@@ -253,7 +254,7 @@ class KeyAccusationTest {
     return Commitment.of(
         new CommitmentSubject(
             line.lineId(), "south", new NoticeRef(AirspaceSamples.entityId(1), 1)),
-        List.of(volume),
+        DeclaredVolumes.forDisclosure(List.of(volume)),
         DISCLOSURE_SECRET);
   }
 

@@ -8,6 +8,7 @@ import hotline.airspace.Volume;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
@@ -127,8 +128,9 @@ class SwissTrafficSampleTest {
           }
 
           @Override
-          public Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) {
-            return Optional.ofNullable(southVolumesByNotice.get(notice));
+          public Optional<DeclaredVolumes> ownVolumes(NoticeRef notice) {
+            return Optional.ofNullable(southVolumesByNotice.get(notice))
+                .map(DeclaredVolumes::forDisclosure);
           }
         };
     List<Conflict> conflicts = new ArrayList<>();
@@ -208,7 +210,9 @@ class SwissTrafficSampleTest {
       String party, NoticeVolumes notice, DisclosureSecret secret) {
     Commitment commitment =
         Commitment.of(
-            new CommitmentSubject(LINE_ID, party, notice.notice()), notice.volumes(), secret);
+            new CommitmentSubject(LINE_ID, party, notice.notice()),
+            DeclaredVolumes.forDisclosure(notice.volumes()),
+            secret);
     Extents extents = Extents.enclosing(notice.volumes(), TermsDefaults.GRANULARITY);
     assertThat(extents.findGranularityViolation(TermsDefaults.GRANULARITY)).isEmpty();
     return new RecordedNotice(

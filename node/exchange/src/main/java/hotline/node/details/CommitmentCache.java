@@ -2,6 +2,7 @@ package hotline.node.details;
 
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.BoundedMap;
@@ -26,7 +27,7 @@ final class CommitmentCache {
 
   /** Returns the result of {@link Commitment#of}. All calls must pass the same secret. */
   Commitment commitmentTo(
-      CommitmentSubject subject, List<ExactVolume> volumes, DisclosureSecret secret) {
+      CommitmentSubject subject, DeclaredVolumes volumes, DisclosureSecret secret) {
     Entry cached = entries.get(subject);
     if (cached != null && cached.volumes().equals(volumes)) {
       return cached.commitment();

@@ -1,7 +1,7 @@
 package hotline.node.details;
 
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.node.base.BoundedMap;
 import hotline.node.details.VolumeTable.Integrity;
 import hotline.node.store.NodeDatabase;
@@ -34,7 +34,7 @@ public final class DeclaredVolumeStore {
   @FunctionalInterface
   public interface Commitments {
     /** Returns a test for a version's volumes, or empty if its commitment is not at hand. */
-    Optional<Predicate<List<ExactVolume>>> find(NoticeRef notice);
+    Optional<Predicate<DeclaredVolumes>> find(NoticeRef notice);
   }
 
   /**
@@ -42,7 +42,7 @@ public final class DeclaredVolumeStore {
    *
    * @param isFinal false if the commitment could still change the verdict
    */
-  private record Entry(List<ExactVolume> volumes, boolean isFinal) {}
+  private record Entry(DeclaredVolumes volumes, boolean isFinal) {}
 
   private final NodeDatabase database;
   private final VolumeTable table;
@@ -58,7 +58,7 @@ public final class DeclaredVolumeStore {
 
   /** Stores the volumes of a version, in one transaction with the caller's further writes. */
   public synchronized void save(
-      NoticeRef notice, List<ExactVolume> volumes, NodeDatabase.Transaction further)
+      NoticeRef notice, DeclaredVolumes volumes, NodeDatabase.Transaction further)
       throws IOException {
     database.inTransaction(() -> {
       table.replace(notice, volumes);
@@ -68,10 +68,10 @@ public final class DeclaredVolumeStore {
   }
 
   /** Returns the volumes of a version, or empty if they are not stored here or are damaged. */
-  public Optional<List<ExactVolume>> find(NoticeRef notice) throws IOException {
+  public Optional<DeclaredVolumes> find(NoticeRef notice) throws IOException {
     Entry entry = load(notice);
     if (!entry.isFinal()) {
-      Optional<Predicate<List<ExactVolume>>> commitment = commitments.find(notice);
+      Optional<Predicate<DeclaredVolumes>> commitment = commitments.find(notice);
       if (commitment.isPresent()) {
         entry = verify(notice, commitment.get());
       }
@@ -83,7 +83,7 @@ public final class DeclaredVolumeStore {
    * Works like {@link #find}, but does not read the record. The result is empty for missing
    * volumes, and may be damaged if an older release has stored it.
    */
-  public List<ExactVolume> findUnverified(NoticeRef notice) throws IOException {
+  public DeclaredVolumes findUnverified(NoticeRef notice) throws IOException {
     return load(notice).volumes();
   }
 
@@ -93,23 +93,26 @@ public final class DeclaredVolumeStore {
       VolumeTable.Stored stored = table.read(notice);
       entry =
           new Entry(
-              stored.integrity() == Integrity.DAMAGED ? List.of() : stored.volumes(),
+              stored.integrity() == Integrity.DAMAGED
+                  ? DeclaredVolumes.NONE
+                  : DeclaredVolumes.forDisclosure(stored.volumes()),
               stored.integrity() == Integrity.INTACT || stored.byItem().isEmpty());
       cache.put(notice, entry);
     }
     return entry;
   }
 
-  private synchronized Entry verify(NoticeRef notice, Predicate<List<ExactVolume>> commitment)
+  private synchronized Entry verify(NoticeRef notice, Predicate<DeclaredVolumes> commitment)
       throws IOException {
     VolumeTable.Stored stored = table.read(notice);
-    boolean matches = commitment.test(stored.volumes());
+    DeclaredVolumes volumes = DeclaredVolumes.forDisclosure(stored.volumes());
+    boolean matches = commitment.test(volumes);
     if (matches) {
       table.adopt(notice, stored);
     } else {
       LOG.warn("the volumes of flight {} in private.db are damaged", notice.entity().hex());
     }
-    var entry = new Entry(matches ? stored.volumes() : List.of(), true);
+    var entry = new Entry(matches ? volumes : DeclaredVolumes.NONE, true);
     cache.put(notice, entry);
     return entry;
   }

@@ -6,8 +6,8 @@ import hotline.line.LineState;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
 import hotline.line.disclosure.DetailRequest;
 import hotline.line.disclosure.DisclosurePolicy;
@@ -417,7 +417,7 @@ public final class DetailExchange {
     }
 
     @Override
-    public Optional<List<ExactVolume>> ownVolumes(NoticeRef notice) {
+    public Optional<DeclaredVolumes> ownVolumes(NoticeRef notice) {
       try {
         return store.declared().find(notice);
       } catch (IOException e) {
@@ -427,7 +427,7 @@ public final class DetailExchange {
 
     @Override
     public Commitment commitmentTo(
-        CommitmentSubject subject, List<ExactVolume> volumes, DisclosureSecret secret) {
+        CommitmentSubject subject, DeclaredVolumes volumes, DisclosureSecret secret) {
       return commitments.commitmentTo(subject, volumes, secret);
     }
   }

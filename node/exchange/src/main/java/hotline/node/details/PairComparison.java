@@ -2,6 +2,7 @@ package hotline.node.details;
 
 import hotline.airspace.Extent;
 import hotline.line.base.NoticeRef;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
@@ -170,7 +171,7 @@ final class PairComparison {
   private ConflictAssessment assessDisclosedVolumes(
       PairState pairState, Terms currentTerms, ConflictAssessment fallback) throws IOException {
     NoticeRef own = pairState.own();
-    Optional<List<ExactVolume>> ownVolumes = detailExchange.store().declared().find(own);
+    Optional<DeclaredVolumes> ownVolumes = detailExchange.store().declared().find(own);
     if (ownVolumes.isEmpty()) {
       return new ConflictAssessment.Possible("the own volumes are not here");
     }

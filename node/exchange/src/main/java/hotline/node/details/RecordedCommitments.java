@@ -3,11 +3,10 @@ package hotline.node.details;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
-import hotline.line.commitment.ExactVolume;
 import hotline.node.record.LocalRecord;
 import hotline.record.statement.LineId;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -15,7 +14,7 @@ import java.util.function.Predicate;
 public record RecordedCommitments(LineId line, LocalRecord record, DisclosureSecret secret)
     implements DeclaredVolumeStore.Commitments {
   @Override
-  public Optional<Predicate<List<ExactVolume>>> find(NoticeRef ref) {
+  public Optional<Predicate<DeclaredVolumes>> find(NoticeRef ref) {
     return record
         .read(state -> state.notices().findLive(ref.entity()))
         .filter(notice -> notice.version() == ref.version())

@@ -3,7 +3,7 @@ package hotline.node.own;
 import hotline.flight.FlightAirspace;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.node.details.DeclaredVolumeStore.Commitments;
 import hotline.node.details.ExchangeStore;
 import hotline.node.service.message.HandoverNoteStore;
@@ -164,7 +164,7 @@ public final class PrivateStore implements Closeable {
    */
   public FlightAirspace ownAirspace(NoticeRef notice) throws IOException {
     // This may read the record, which must not happen under this object's lock.
-    Optional<List<ExactVolume>> declared = exchanges.declared().find(notice);
+    Optional<DeclaredVolumes> declared = exchanges.declared().find(notice);
     synchronized (this) {
       return declared.isEmpty() ? FlightAirspace.UNKNOWN : ownAirspace.find(notice, declared.get());
     }

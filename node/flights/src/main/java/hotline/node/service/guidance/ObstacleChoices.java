@@ -12,6 +12,7 @@ import hotline.api.input.FieldReader;
 import hotline.flight.FlightAirspace;
 import hotline.flight.GridBlocks;
 import hotline.flight.Sortie;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
 import hotline.planner.Displacement;
@@ -37,7 +38,7 @@ final class ObstacleChoices {
   private static final int LEVELS_TRIED_MAX = 12;
 
   /** A change that clears the obstacle, and the volumes that the flight would then declare. */
-  record Clearance(Displacement move, Sentence words, List<ExactVolume> declared) {}
+  record Clearance(Displacement move, Sentence words, DeclaredVolumes declared) {}
 
   private final FlightAirspace airspace;
   private final long nowUs;

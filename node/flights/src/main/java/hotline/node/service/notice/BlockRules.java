@@ -100,7 +100,7 @@ final class BlockRules {
     FlightAirspace airspace = flight.airspace();
     if (DeclaredExtents.isRefusedBySuspension(context, flight.notice(), airspace.declared(), terms)
         && !DeclaredExtents.isRefusedBySuspension(
-            context, flight.notice(), airspace.flown().volumes(), terms)) {
+            context, flight.notice(), FlightAirspace.exact(airspace.flown()).declared(), terms)) {
       broken.add(Sentence.of("broad.rule.suspension"));
     }
   }

@@ -7,6 +7,7 @@ import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Delivery;
 import hotline.line.message.LineMessage;
@@ -225,7 +226,12 @@ final class ConflictMessageSender {
     try {
       Collection<ExactVolume> otherVolumes =
           privateStore.exchanges().disclosedVolumes(pairState.other()).values();
-      return privateStore.exchanges().declared().find(pairState.own()).orElse(List.of()).stream()
+      return privateStore
+          .exchanges()
+          .declared()
+          .find(pairState.own())
+          .orElse(DeclaredVolumes.NONE)
+          .stream()
           .map(ExactVolume::volume)
           .anyMatch(
               own -> otherVolumes.stream().anyMatch(each -> own.overlaps(each.volume(), marginFt)));

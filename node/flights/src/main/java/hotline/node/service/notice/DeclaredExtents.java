@@ -6,7 +6,7 @@ import hotline.line.base.EntityId;
 import hotline.line.body.Activity;
 import hotline.line.body.ChannelState;
 import hotline.line.body.Kind;
-import hotline.line.commitment.ExactVolume;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.disclosure.Extents;
 import hotline.line.move.SuspendedMoves;
 import hotline.line.notice.Notice;
@@ -27,7 +27,7 @@ public final class DeclaredExtents {
    * flight then retains the cells that it had.
    */
   static List<Extent> of(
-      ViewContext context, EntityId flight, List<ExactVolume> volumes, Terms terms) {
+      ViewContext context, EntityId flight, DeclaredVolumes volumes, Terms terms) {
     List<Extent> usual = Extents.enclosing(volumes, terms.granularity()).list();
     long nowUs = Micros.fromInstant(context.clock().instant());
     return context
@@ -52,7 +52,7 @@ public final class DeclaredExtents {
 
   /** Returns whether a suspension would refuse a flight, or its amendment, with these volumes. */
   public static boolean isRefusedBySuspension(
-      ViewContext context, Notice flight, List<ExactVolume> volumes, Terms terms) {
+      ViewContext context, Notice flight, DeclaredVolumes volumes, Terms terms) {
     if (terms.isAllowedWhileSuspended(Kind.NOTICE)) {
       return false;
     }

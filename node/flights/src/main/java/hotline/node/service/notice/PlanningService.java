@@ -16,6 +16,7 @@ import hotline.line.base.Reference;
 import hotline.line.body.NoticeBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
@@ -408,7 +409,7 @@ public final class PlanningService {
       Optional<StatementId> answeredStatementId,
       List<String> releaseRecipients,
       Terms terms) {
-    List<ExactVolume> volumes = airspace.declared();
+    DeclaredVolumes volumes = airspace.declared();
     Commitment commitment =
         Commitment.of(
             new CommitmentSubject(context.genesis().lineId(), context.party(), ref),

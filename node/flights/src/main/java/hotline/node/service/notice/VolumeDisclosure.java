@@ -6,6 +6,7 @@ import hotline.line.base.NoticeRef;
 import hotline.line.body.IncidentBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
@@ -18,7 +19,6 @@ import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +79,8 @@ public final class VolumeDisclosure {
       throw new RefusedException(
           RefusalCodes.NOT_YOURS, Sentence.of("notice.open.not-yours", notice.party()));
     }
-    List<ExactVolume> volumes = store.exchanges().declared().find(noticeRef).orElse(List.of());
+    DeclaredVolumes volumes =
+        store.exchanges().declared().find(noticeRef).orElse(DeclaredVolumes.NONE);
     if (volumeIndex < 0 || volumeIndex >= volumes.size()) {
       throw new RefusedException(
           RefusalCodes.ITEM_UNKNOWN,

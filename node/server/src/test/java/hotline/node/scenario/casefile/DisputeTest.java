@@ -36,6 +36,7 @@ import hotline.line.body.ChainBody;
 import hotline.line.body.IncidentBody;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.Opening;
@@ -472,7 +473,7 @@ class DisputeTest {
     Opening opening =
         Commitment.of(
                 new CommitmentSubject(genesis.lineId(), SOUTH, ref),
-                List.of(elsewhere),
+                DeclaredVolumes.forDisclosure(List.of(elsewhere)),
                 new DisclosureSecret(keys.disclosureSecret()))
             .createOpening(0);
     try (Outbox outbox = Outbox.open(data.resolve("outbox"))) {

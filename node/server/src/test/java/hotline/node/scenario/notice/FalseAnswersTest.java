@@ -17,6 +17,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.Commitment;
 import hotline.line.commitment.CommitmentSubject;
+import hotline.line.commitment.DeclaredVolumes;
 import hotline.line.commitment.DisclosureSecret;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
@@ -301,7 +302,7 @@ public class FalseAnswersTest {
         List.of(
             Commitment.of(
                     new CommitmentSubject(line, party, notice),
-                    List.of(new ExactVolume(volume, null)),
+                    DeclaredVolumes.forDisclosure(List.of(new ExactVolume(volume, null))),
                     new DisclosureSecret(new byte[DisclosureSecret.LENGTH_BYTES]))
                 .createOpening(0)));
   }
