@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the identifiers of this party's aircraft in the private database. This class is
@@ -98,5 +99,32 @@ public final class AircraftIdentifierStore {
   /** Returns how many times aircraft identifiers have been stored since the node started. */
   public synchronized long updateCount() {
     return identifierUpdateCount;
+  }
+
+  /** The exported form. It omits the numbers of tracks, which are valid only until a restart. */
+  private record Exported(
+      @Nullable String callsign,
+      @Nullable String address,
+      @Nullable String squawk,
+      List<String> members) {
+    Exported {
+      members = List.copyOf(members);
+    }
+  }
+
+  synchronized Optional<String> export(EntityId flight) {
+    AircraftIdentifiers leader = findIdentifiers(flight).orElse(AircraftIdentifiers.UNKNOWN);
+    List<String> members =
+        membersOf(flight).stream().filter(name -> !MemberNames.isTrackNumber(name)).toList();
+    return Optional.of(new Exported(leader.callsign(), leader.address(), leader.squawk(), members))
+        .filter(each -> !each.equals(new Exported(null, null, null, List.of())))
+        .map(ExportedValues::write);
+  }
+
+  synchronized void restore(EntityId copy, String value) throws IOException {
+    Exported saved = ExportedValues.read(value, Exported.class);
+    List<String> members = MemberNames.parse(saved.members());
+    put(copy, AircraftIdentifiers.parse(saved.callsign(), saved.address(), saved.squawk(), null));
+    putMembers(copy, members);
   }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Stores the plan that is being applied, and the pairs of this party's flights that conflict with
@@ -71,5 +72,25 @@ public final class AppliedPlanStore {
                 each.required().bytes());
       }
     });
+  }
+
+  boolean concerns(EntityId flight) throws IOException {
+    return database
+        .readFirst(
+            "SELECT 1 FROM dependent_move WHERE ? IN (flight, required) LIMIT 1",
+            _ -> true,
+            (Object) flight.bytes())
+        .isPresent();
+  }
+
+  /** Removes the dependent moves in which a flight can no longer be flown. */
+  void retain(Predicate<EntityId> isInUse) throws IOException {
+    List<DependentMove> ended =
+        dependentMoves().stream()
+            .filter(each -> !isInUse.test(each.flight()) || !isInUse.test(each.required()))
+            .toList();
+    if (!ended.isEmpty()) {
+      remove(ended);
+    }
   }
 }

@@ -65,12 +65,7 @@ public final class EnteredFlightStore {
   public void saveSource(NoticeRef notice, NoticeRequest.Declare request) throws IOException {
     boolean isReservation = isReservation(request);
     if (isReservation || notice.version() == 1) {
-      int _ =
-          database.executeUpdate(
-              "INSERT OR REPLACE INTO flight_source VALUES (?, ?, ?)",
-              notice.entity().bytes(),
-              isReservation ? 1L : 0L,
-              isReservation ? 0L : 1L);
+      writeSource(notice.entity(), isReservation, !isReservation);
     }
   }
 
@@ -138,5 +133,36 @@ public final class EnteredFlightStore {
     } catch (JacksonException unreadable) {
       return Optional.empty();
     }
+  }
+
+  private record ExportedSource(boolean reservation, boolean movesPermitted) {}
+
+  /** Exports the source of a flight, unless it is that of any newly declared one. */
+  Optional<String> exportSource(NoticeRef flight) throws IOException {
+    boolean isReservation =
+        database
+            .readFirst(
+                "SELECT reservation FROM flight_source WHERE entity = ?",
+                row -> row.getBoolean(1),
+                (Object) flight.entity().bytes())
+            .orElse(false);
+    return Optional.of(new ExportedSource(isReservation, !awaitsPermission(flight)))
+        .filter(source -> source.reservation() || !source.movesPermitted())
+        .map(ExportedValues::write);
+  }
+
+  void restoreSource(EntityId copy, String value) throws IOException {
+    ExportedSource source = ExportedValues.read(value, ExportedSource.class);
+    writeSource(copy, source.reservation(), source.movesPermitted());
+  }
+
+  private void writeSource(EntityId flight, boolean isReservation, boolean areMovesPermitted)
+      throws IOException {
+    int _ =
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO flight_source VALUES (?, ?, ?)",
+            flight.bytes(),
+            isReservation ? 1L : 0L,
+            areMovesPermitted ? 1L : 0L);
   }
 }

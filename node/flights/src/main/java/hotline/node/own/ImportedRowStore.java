@@ -41,9 +41,7 @@ public final class ImportedRowStore {
       throws IOException {
     int _ =
         database.executeUpdate(
-            "INSERT OR REPLACE INTO "
-                + (isBroad ? "private_row" : "imported_row")
-                + " VALUES (?, ?, ?, ?, ?)",
+            "INSERT OR REPLACE INTO " + tableOf(isBroad) + " VALUES (?, ?, ?, ?, ?)",
             notice.entity().bytes(),
             notice.version(),
             endS,
@@ -68,5 +66,18 @@ public final class ImportedRowStore {
                 row.getString(3),
                 row.getLong(4)),
         epochS);
+  }
+
+  boolean hasRow(EntityId flight, boolean isBroad) throws IOException {
+    return database
+        .readFirst(
+            "SELECT 1 FROM " + tableOf(isBroad) + " WHERE entity = ? LIMIT 1",
+            _ -> true,
+            (Object) flight.bytes())
+        .isPresent();
+  }
+
+  private static String tableOf(boolean isBroad) {
+    return isBroad ? "private_row" : "imported_row";
   }
 }

@@ -3,8 +3,10 @@ package hotline.node.own;
 import hotline.line.base.EntityId;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -67,7 +69,7 @@ public final class IntendedMeetingStore {
   }
 
   /** Deletes the pairs in which a flight can no longer be flown. */
-  public void deleteUnless(Predicate<EntityId> isInUse) throws IOException {
+  void deleteUnless(Predicate<EntityId> isInUse) throws IOException {
     List<EntityId> ended = partnersByFlight.keySet().stream().filter(isInUse.negate()).toList();
     if (!ended.isEmpty()) {
       delete(ended);
@@ -83,5 +85,24 @@ public final class IntendedMeetingStore {
       }
     });
     partnersByFlight = read(database);
+  }
+
+  /** Exports the ids of a flight's partners, separated by spaces. */
+  Optional<String> export(EntityId flight) {
+    return partnersOf(flight).stream().map(EntityId::hex).sorted().reduce((a, b) -> a + " " + b);
+  }
+
+  /**
+   * Restores the meetings with those partners that are on this line already. Each of the others
+   * restores the meeting when it arrives, because it has exported the same pair.
+   */
+  void restore(EntityId copy, String value, CopiedFlightStore copies) throws IOException {
+    for (String former : value.split(" ", PARTNERS_MAX)) {
+      EntityId partner =
+          copies.findSuccessor(new EntityId(HexFormat.of().parseHex(former))).orElse(copy);
+      if (!partner.equals(copy)) {
+        set(copy, partner, true);
+      }
+    }
   }
 }

@@ -99,4 +99,14 @@ public final class MoveRestrictionStore {
       throw new IOException("the stored request of a notice is not JSON", e);
     }
   }
+
+  Optional<String> export(EntityId flight) {
+    return Optional.of(locksOf(flight))
+        .filter(locks -> !locks.equals(FlightLocks.NONE))
+        .map(ExportedValues::write);
+  }
+
+  void restore(EntityId copy, String value) throws IOException {
+    setLocks(copy, ExportedValues.read(value, FlightLocks.class));
+  }
 }

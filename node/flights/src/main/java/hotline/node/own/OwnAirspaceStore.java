@@ -14,6 +14,7 @@ import hotline.node.store.NodeDatabase;
 import hotline.planner.Displacement;
 import hotline.text.BadInput;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -41,26 +42,20 @@ final class OwnAirspaceStore {
   static final String CREATE_NOTICE_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS own_notice (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " label TEXT, typed TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT";
-  static final String CREATE_ROUTE_TABLE_SQL =
+  private static final String CREATE_ROUTE_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS private_route (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " declared TEXT NOT NULL, typed TEXT NOT NULL, volumes INTEGER NOT NULL,"
           + " PRIMARY KEY (entity, version)) STRICT";
-  static final String CREATE_SHIFT_TABLE_SQL =
+  private static final String CREATE_SHIFT_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS route_shift (entity BLOB NOT NULL, version INTEGER NOT NULL,"
           + " shift_us INTEGER NOT NULL, PRIMARY KEY (entity, version)) STRICT";
   private static final String ROUTE_TABLE_NAME = "private_volume";
-  static final List<String> ROUTE_VOLUMES_SQL = VolumeTable.schemaSql(ROUTE_TABLE_NAME);
-
-  /** The tables with a column {@code entity} whose rows are deleted when a route expires. */
-  private static final List<String> TABLES_OF_ROUTES =
-      List.of(
-          "private_route",
-          "private_volume",
-          "private_volume_checksum",
-          "private_row",
-          "route_end",
-          "route_shift",
-          "sortie");
+  static final List<String> ROUTE_SCHEMA_SQL =
+      Stream.concat(
+              Stream.of(
+                  CREATE_ROUTE_TABLE_SQL, CREATE_SHIFT_TABLE_SQL, RouteRetention.CREATE_TABLE_SQL),
+              VolumeTable.schemaSql(ROUTE_TABLE_NAME).stream())
+          .toList();
 
   /**
    * A subquery that returns the original request of each version. The number of a refused version
@@ -315,9 +310,14 @@ final class OwnAirspaceStore {
   void deleteRoutes(Set<EntityId> flights) throws IOException {
     // An adopted checksum must not be written after its route has gone.
     routes.writeAdoptedChecksums();
+    List<String> tables =
+        Arrays.stream(FlightData.values())
+            .filter(each -> each.lifetime() instanceof FlightData.Lifetime.AsRoute)
+            .flatMap(FlightData::tables)
+            .toList();
     database.inTransaction(() -> {
       for (EntityId flight : flights) {
-        for (String table : TABLES_OF_ROUTES) {
+        for (String table : tables) {
           int _ =
               database.executeUpdate(
                   "DELETE FROM " + table + " WHERE entity = ?", (Object) flight.bytes());

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Stores what the pilots of this party's flights have not been told yet, and the keep-outs of which
@@ -103,6 +104,21 @@ public final class PilotInstructionStore {
     Set<EntityId> flights = new HashSet<>(untoldByFlight.keySet());
     toldKeepOuts.forEach(each -> flights.add(each.flight()));
     return flights;
+  }
+
+  /** Returns whether the pilot has yet to be told of a version. */
+  boolean isUntold(NoticeRef flight) {
+    Untold untold = untoldByFlight.get(flight.entity());
+    return untold != null && untold.knownVersion() < flight.version();
+  }
+
+  /** Removes everything about the flights that can no longer be flown. */
+  void retain(Predicate<EntityId> isInUse) throws IOException {
+    Set<EntityId> ended = flights();
+    ended.removeIf(isInUse);
+    if (!ended.isEmpty()) {
+      remove(ended);
+    }
   }
 
   /** Removes everything about flights that have ended. */

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,27 +26,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrivateStore implements Closeable {
 
-  private static final List<String> SCHEMA_SQL =
+  /** The tables that do not belong to a flight. Those that do are listed in {@link FlightData}. */
+  private static final List<String> OTHER_TABLES_SQL =
       List.of(
-          OwnAirspaceStore.CREATE_NOTICE_TABLE_SQL,
-          OwnAirspaceStore.CREATE_ROUTE_TABLE_SQL,
-          OwnAirspaceStore.CREATE_SHIFT_TABLE_SQL,
-          IntendedMeetingStore.CREATE_TABLE_SQL,
-          SortieStore.CREATE_TABLE_SQL,
-          RouteRetention.CREATE_TABLE_SQL,
-          AircraftIdentifierStore.CREATE_TABLE_SQL,
-          AircraftIdentifierStore.CREATE_MEMBERS_TABLE_SQL,
-          MoveRestrictionStore.CREATE_TABLE_SQL,
-          TakeOffStore.CREATE_TABLE_SQL,
-          EnteredFlightStore.CREATE_TABLE_SQL,
           AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
-          AppliedPlanStore.CREATE_PAIR_TABLE_SQL,
           DeclarationKeyStore.CREATE_TABLE_SQL,
-          HandoverNoteStore.CREATE_TABLE_SQL,
-          PilotInstructionStore.CREATE_AMENDMENT_TABLE_SQL,
-          PilotInstructionStore.CREATE_KEEP_OUT_TABLE_SQL,
-          ImportedRowStore.CREATE_TABLE_SQL,
-          ImportedRowStore.CREATE_PRIVATE_TABLE_SQL);
+          HandoverNoteStore.CREATE_TABLE_SQL);
 
   private final NodeDatabase database;
 
@@ -62,6 +48,7 @@ public final class PrivateStore implements Closeable {
   private final PilotInstructionStore pilotInstructions;
   private final TakeOffStore takeOffs;
   private final IntendedMeetingStore intendedMeetings;
+  private final CopiedFlightStore copiedFlights;
   private final AtomicLong localShiftCount = new AtomicLong();
 
   private PrivateStore(NodeDatabase database, Commitments commitments) throws IOException {
@@ -77,6 +64,7 @@ public final class PrivateStore implements Closeable {
     pilotInstructions = new PilotInstructionStore(database);
     takeOffs = new TakeOffStore(database);
     intendedMeetings = new IntendedMeetingStore(database);
+    copiedFlights = new CopiedFlightStore(database, this);
     labelsByNotice =
         new FlightRowCache<>(
             database,
@@ -88,7 +76,7 @@ public final class PrivateStore implements Closeable {
   public static PrivateStore open(Path file, NodeDatabase.Opener opener, Commitments commitments)
       throws IOException {
     List<String> schema =
-        Stream.of(ExchangeStore.SCHEMA_SQL, OwnAirspaceStore.ROUTE_VOLUMES_SQL, SCHEMA_SQL)
+        Stream.of(ExchangeStore.SCHEMA_SQL, FlightData.schemaSql(), OTHER_TABLES_SQL)
             .flatMap(List::stream)
             .toList();
     return new PrivateStore(NodeDatabase.open(file, opener, schema), commitments);
@@ -195,6 +183,19 @@ public final class PrivateStore implements Closeable {
 
   public IntendedMeetingStore intendedMeetings() {
     return intendedMeetings;
+  }
+
+  public CopiedFlightStore copiedFlights() {
+    return copiedFlights;
+  }
+
+  /** Deletes the data that is needed only while a flight can be flown. */
+  public void retainWhileInUse(Predicate<EntityId> isInUse) throws IOException {
+    for (FlightData kind : FlightData.values()) {
+      if (kind.lifetime() instanceof FlightData.Lifetime.WhileInUse(var cleanUp)) {
+        cleanUp.retain(this, isInUse);
+      }
+    }
   }
 
   public RouteRetention routeRetention() {

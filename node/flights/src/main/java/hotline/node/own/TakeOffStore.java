@@ -85,11 +85,29 @@ public final class TakeOffStore {
   }
 
   /** Removes the entries of all flights that can no longer be flown. */
-  public void retain(Predicate<EntityId> isInUse) throws IOException {
+  void retain(Predicate<EntityId> isInUse) throws IOException {
     for (EntityId each : List.copyOf(acceptedByFlight.keySet())) {
       if (!isInUse.test(each)) {
         remove(each);
       }
     }
+  }
+
+  /** The exported form, which says whether the answer was applied to the exported version. */
+  private record Exported(long takeOffUs, boolean waits, boolean current) {}
+
+  Optional<String> export(NoticeRef flight) {
+    return find(flight.entity())
+        .map(each ->
+            new Exported(each.takeOffUs(), each.waits(), each.version() == flight.version()))
+        .map(ExportedValues::write);
+  }
+
+  void restore(NoticeRef copy, String value) throws IOException {
+    Exported saved = ExportedValues.read(value, Exported.class);
+    put(
+        copy.entity(),
+        new AcceptedTakeOff(
+            saved.current() ? copy.version() : 0, saved.takeOffUs(), saved.waits()));
   }
 }

@@ -53,7 +53,7 @@ public final class PrivateStoreUpkeep implements Closeable {
   private Duration runBatch() {
     try {
       store.writeAdoptedChecksums();
-      store.intendedMeetings().deleteUnless(this::isInUse);
+      store.retainWhileInUse(this::isInUse);
       boolean isIndexed = indexSomeDisclosures();
       return deleteSomeRoutes() && isIndexed ? IDLE_DELAY : BATCH_DELAY;
     } catch (IOException e) {
@@ -81,7 +81,6 @@ public final class PrivateStoreUpkeep implements Closeable {
     boolean isDone =
         store.routeRetention().deleteSome(Micros.fromInstant(now), retentionUs, this::isInUse);
     if (isDone) {
-      store.takeOffs().retain(this::isInUse);
       lastExpiry = now;
     }
     return isDone;

@@ -1,0 +1,36 @@
+package hotline.api.query;
+
+import hotline.api.request.NoticeRequest;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query for what only this node knows about a flight, in a form that can be taken to another
+ * line.
+ */
+public interface PrivateStateApi {
+  /** Returns the private state of one of this party's flights that has not ended. */
+  @Query(value = "/notices/{id}/private-state", summary = "What only this node knows of a flight")
+  Optional<PrivateState> privateState(String id);
+
+  /**
+   * The private state of a flight.
+   *
+   * @param entity the flight's id on this line
+   * @param legs the route with which a sortie is declared again; null for any other flight
+   * @param lost the kinds of data that stayed behind when this flight was copied from another line
+   */
+  record PrivateState(
+      String entity,
+      NoticeRequest.@Nullable Route legs,
+      List<PrivateItem> items,
+      List<String> lost) {}
+
+  /**
+   * One kind of private data of a flight.
+   *
+   * @param value text that only a node interprets
+   */
+  record PrivateItem(String kind, String value) {}
+}
