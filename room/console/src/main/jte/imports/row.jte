@@ -1,6 +1,7 @@
 <%-- One row of a spreadsheet, with its conflicts. --%>
 @import hotline.api.query.ImportApi
 @import hotline.api.view.LevelFinding
+@import hotline.api.view.NoticePreview
 @import hotline.api.view.SpreadsheetViews
 @import hotline.console.notice.BroadText
 @import hotline.console.page.Format
@@ -31,7 +32,7 @@
     @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
     @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</b></p>@endfor
     @for(var note : item.notes())
-      @if(note.key().equals(LevelFinding.IMPORT_KEY))
+      @if(note.key().equals(LevelFinding.IMPORT_KEY) || note.key().equals(NoticePreview.TERRAIN_IMPORT_KEY))
         <p><b>${page.localise(note)}</b></p>
       @else
         <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>

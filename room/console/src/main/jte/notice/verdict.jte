@@ -19,6 +19,7 @@
 @param hotline.api.page.Pages.Request typed = null
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
 @param hotline.api.view.LevelFinding levels = null
+@param hotline.text.Sentence terrain = null
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
 !{var map = checked == null ? null : new DraftMap(page, checked);}
@@ -49,6 +50,7 @@
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>
     @endfor
+    @if(checked.terrain() != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(checked.terrain()))}</p>@endif
     @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(result != null)
       <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
@@ -89,6 +91,7 @@
   @elseif(refused != null)
     <h2 id="check-said">${AlarmShapes.renderLabelledShape("p2", page.localise(refused.sentence()))}</h2>
     @template.notice.obstacles(page, crossed, typed = typed)
+    @if(terrain != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(terrain))}</p>@endif
     @if(levels != null)@template.notice.draftLevels(page, levels, typed, null)@endif
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>

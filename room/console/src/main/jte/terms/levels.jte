@@ -7,6 +7,9 @@
 @for(var problem : levels.problems())
   <p class="v warn">${AlarmShapes.renderShape("p2")} <b>${page.text("levels.not-used", page.localise(problem))}</b></p>
 @endfor
+@for(var caution : levels.cautions())
+  <p class="v warn">${AlarmShapes.renderShape("p2")} <b>${page.text("levels.caution", page.localise(caution))}</b></p>
+@endfor
 @for(var region : levels.regions())
   !{var parties = region.bands().stream().map(AllocatedLevels.AllocatedBand::party).distinct().sorted().toList();}
   <table class="level-picture">

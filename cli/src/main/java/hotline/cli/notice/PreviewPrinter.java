@@ -20,7 +20,7 @@ final class PreviewPrinter {
     if (profile == null) {
       output.printLine("Checked by an enquiry to every party that has a flight nearby.");
     }
-    // The summary describes the obstacles.
+    // The summary describes the obstacles and the terrain.
     printFindings(output, result.preview().withObstacles(List.of()));
     if (profile == null) {
       printDisclosure(output, result.preview());
@@ -38,6 +38,9 @@ final class PreviewPrinter {
 
   static void printPreview(Output output, NoticePreview draft, @Nullable UrgentProfile profile) {
     printFindings(output, draft);
+    if (draft.terrain() != null) {
+      output.printLine(draft.terrain().toString());
+    }
     if (profile == null) {
       printDisclosure(output, draft);
     } else {

@@ -99,6 +99,9 @@ final class TermsPrinter {
     levels
         .problems()
         .forEach(each -> output.printLine("  " + Sentence.of("levels.not-used", each), Tone.BAD));
+    levels
+        .cautions()
+        .forEach(each -> output.printLine("  " + Sentence.of("levels.caution", each), Tone.BAD));
   }
 
   private static void printHeading(Output output, TermsViews.Terms terms, Instant now) {

@@ -30,24 +30,46 @@ public final class AllocationCheck {
   /**
    * A level or a band of the flight that is at least partly in another party's levels.
    *
-   * @param isWhole whether all the heights are that party's. Otherwise they are a band, within
-   *     which the aircraft may merely climb or descend through them
-   * @param ownLevelChangeFeet the change that leads to the nearest own level for the direction, or
-   *     empty if there is none. It may not suit the rest of the flight
+   * @param isWhole whether all the heights are that party's. Otherwise they are a band that
+   *     includes some of them
+   * @param isStay whether the aircraft remains at these heights, as opposed to a block through
+   *     which it may merely climb or descend
+   * @param ownLevelChangeFeet the change that leads to the nearest own level for the direction that
+   *     the terrain permits, or empty if there is none. It may not suit the rest of the flight
    */
   public record Intrusion(
       Heights heights,
       Direction direction,
       String owner,
       boolean isWhole,
+      boolean isStay,
       OptionalLong ownLevelChangeFeet) {}
 
   /** All parts of the flight with the same heights and direction, and the shares that they meet. */
-  private record Leg(Heights heights, Direction direction, List<Share> own, List<Share> others) {
+  private record Leg(
+      Heights heights, Direction direction, boolean isStay, List<Share> own, List<Share> others) {
     List<Share> overlappedAfter(long feet) {
       return others.stream()
           .filter(each -> each.overlaps(heights.floor() + feet, heights.ceiling() + feet))
           .toList();
+    }
+
+    /** Returns whether a change takes the leg into the levels of a share, or a stay further in. */
+    boolean entersAfter(Share share, long feet) {
+      long before = overlapFeetAfter(share, 0);
+      return isWithinAfter(List.of(share), feet)
+          || ((isStay || before == 0) && overlapFeetAfter(share, feet) > before);
+    }
+
+    /** Returns how many of the leg's heights, counted in whole feet, belong to a share. */
+    private long overlapFeetAfter(Share share, long feet) {
+      return share.bands().stream()
+          .mapToLong(band ->
+              Math.min(band.ceilingFt(), heights.ceiling() + feet)
+                  - Math.max(band.floorFt(), heights.floor() + feet)
+                  + 1)
+          .filter(overlap -> overlap > 0)
+          .sum();
     }
 
     boolean intrudesAfter(long feet) {
@@ -103,7 +125,7 @@ public final class AllocationCheck {
     if (allocation.isEmpty()) {
       return new AllocationCheck(List.of(), true);
     }
-    record Key(Heights heights, Direction direction) {}
+    record Key(Heights heights, Direction direction, boolean isStay) {}
     Map<Key, Set<Share>> sharesByLeg = new LinkedHashMap<>();
     boolean isKnown = true;
     for (LevelParts.Part part : LevelParts.of(route, fromUs)) {
@@ -111,7 +133,9 @@ public final class AllocationCheck {
           allocation.shares().stream().filter(each -> part.meets().test(each.cells())).toList();
       if (part.heights().datum() == Datum.STANDARD_PRESSURE) {
         sharesByLeg
-            .computeIfAbsent(new Key(part.heights(), part.direction()), _ -> new LinkedHashSet<>())
+            .computeIfAbsent(
+                new Key(part.heights(), part.direction(), part.isStay()),
+                _ -> new LinkedHashSet<>())
             .addAll(met);
       } else {
         isKnown &= met.stream().allMatch(each -> each.party().equals(party));
@@ -123,6 +147,7 @@ public final class AllocationCheck {
                 new Leg(
                     each.getKey().heights(),
                     each.getKey().direction(),
+                    each.getKey().isStay(),
                     each.getValue().stream().filter(share -> share.party().equals(party)).toList(),
                     each.getValue().stream()
                         .filter(share -> !share.party().equals(party))
@@ -145,7 +170,7 @@ public final class AllocationCheck {
   }
 
   /** Returns the levels and bands that are in other parties' levels, in the order of flight. */
-  public List<Intrusion> intrusions() {
+  public List<Intrusion> intrusions(TerrainCheck terrain) {
     return legs.stream()
         .flatMap(leg ->
             leg.overlappedAfter(0).stream()
@@ -155,9 +180,16 @@ public final class AllocationCheck {
                         leg.direction(),
                         share.party(),
                         leg.isWithinAfter(List.of(share), 0),
-                        changesNearestFirst().filter(leg::isAtOwnLevelAfter).findFirst())))
+                        leg.isStay(),
+                        findNearestOwnLevel(leg, terrain.at(leg.heights())))))
         .distinct()
         .toList();
+  }
+
+  private static OptionalLong findNearestOwnLevel(Leg leg, TerrainCheck terrain) {
+    return changesNearestFirst()
+        .filter(feet -> leg.isAtOwnLevelAfter(feet) && terrain.permits(feet))
+        .findFirst();
   }
 
   /**
@@ -185,18 +217,15 @@ public final class AllocationCheck {
 
   /**
    * Returns the other parties into whose levels a change of level takes the flight. A band that
-   * already includes some levels of a party counts only if it ends wholly within them.
+   * already includes some levels of a party counts only if it ends wholly within them, or if it is
+   * a stay that then includes more of them.
    */
   public List<String> ownersEnteredBy(long feet) {
     if (feet == 0) {
       return List.of();
     }
     return legs.stream()
-        .flatMap(leg ->
-            leg.overlappedAfter(feet).stream()
-                .filter(share ->
-                    leg.isWithinAfter(List.of(share), feet)
-                        || !leg.overlappedAfter(0).contains(share)))
+        .flatMap(leg -> leg.others().stream().filter(share -> leg.entersAfter(share, feet)))
         .map(Share::party)
         .distinct()
         .toList();

@@ -6,8 +6,10 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
+import hotline.planner.CruisingLevel;
 import hotline.planner.CruisingLevel.Direction;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,13 +30,18 @@ final class LevelParts {
 
   private static final long HALF_LEVEL_FEET = 500;
 
+  /** The time that a slow climb or descent takes for each foot, at 500 ft/min. */
+  private static final long SLOW_US_PER_FOOT = 120_000;
+
   /**
    * A part of a flight.
    *
    * @param heights its level or band, without any buffer
+   * @param isStay whether the aircraft remains at those heights. A block that is not a leg of a
+   *     sortie may instead enclose a climb or a descent
    * @param meets whether it lies at least partly within some cells
    */
-  record Part(Heights heights, Direction direction, Predicate<Cells> meets) {}
+  record Part(Heights heights, Direction direction, boolean isStay, Predicate<Cells> meets) {}
 
   /** A stretch of a path that keeps one pressure altitude. */
   record Cruise(long feet, List<PathPoint> points) {
@@ -52,6 +59,16 @@ final class LevelParts {
     return sortie == null ? ofVolumes(route.volumes(), fromUs) : ofLegs(sortie, fromUs);
   }
 
+  /** Returns the cruising levels of the legs that have not ended before the given time. */
+  static List<CruisingLevel> cruisingLevelsOf(FlownRoute route, long fromUs) {
+    return of(route, fromUs).stream()
+        .filter(each -> each.heights().datum() == Datum.STANDARD_PRESSURE)
+        .filter(each -> each.heights().floor() == each.heights().ceiling())
+        .flatMap(each -> CruisingLevel.near(each.heights().floor(), each.direction()).stream())
+        .distinct()
+        .toList();
+  }
+
   private static List<Part> ofLegs(Sortie sortie, long fromUs) {
     List<Part> parts = new ArrayList<>();
     for (Sortie.Piece piece : sortie.pieces()) {
@@ -59,7 +76,7 @@ final class LevelParts {
       if (!leg.isOnGround() && piece.level().occupiedTimes().endUs() > fromUs) {
         Position from =
             piece.leg() == 0 ? sortie.origin() : sortie.legs().get(piece.leg() - 1).place();
-        parts.add(partOf(piece.level(), Direction.between(from, leg.place())));
+        parts.add(partOf(piece.level(), Direction.between(from, leg.place()), true));
       }
     }
     return parts;
@@ -68,17 +85,18 @@ final class LevelParts {
   private static List<Part> ofVolumes(List<ExactVolume> volumes, long fromUs) {
     List<Part> parts = new ArrayList<>();
     for (Cruise cruise : cruisesOf(volumes)) {
-      List<PathPoint> points = cruise.points();
-      // The remaining path begins at the last point that has been passed.
-      int first =
-          (int) Math.max(0, points.stream().filter(at -> at.timeUs() <= fromUs).count() - 1);
-      if (first < points.size() - 1) {
-        List<FlightPath> paths = toPaths(points.subList(first, points.size()));
-        parts.add(
-            new Part(
-                new Heights(Datum.STANDARD_PRESSURE, cruise.feet(), cruise.feet()),
-                Direction.between(points.getFirst().position(), points.getLast().position()),
-                cells -> paths.stream().anyMatch(cells::areCrossedBy)));
+      for (List<PathPoint> leg : CruisingLevel.legsOf(cruise.points())) {
+        // The remaining path begins at the last point that has been passed.
+        int first = (int) Math.max(0, leg.stream().filter(at -> at.timeUs() <= fromUs).count() - 1);
+        if (first < leg.size() - 1) {
+          List<FlightPath> paths = toPaths(leg.subList(first, leg.size()));
+          parts.add(
+              new Part(
+                  new Heights(Datum.STANDARD_PRESSURE, cruise.feet(), cruise.feet()),
+                  Direction.between(leg.getFirst().position(), leg.getLast().position()),
+                  true,
+                  cells -> paths.stream().anyMatch(cells::areCrossedBy)));
+        }
       }
     }
     for (int i = 0; i < volumes.size(); i++) {
@@ -86,10 +104,20 @@ final class LevelParts {
       if (!hasPressurePath(each)
           && each.occupiedTimes().endUs() > fromUs
           && volumes.subList(0, i).stream().noneMatch(moved -> isWayTo(each.volume(), moved))) {
-        parts.add(partOf(each, Direction.NONE));
+        parts.add(partOf(each, Direction.NONE, isStay(each.volume().heights(), volumes)));
       }
     }
     return parts;
+  }
+
+  /** Returns whether a flight keeps a band for longer than a slow climb and descent through it. */
+  private static boolean isStay(HeightBand band, List<ExactVolume> volumes) {
+    TimeInterval times =
+        GridBlocks.spanOf(
+            volumes.stream().filter(each -> each.volume().heights().equals(band)).toList());
+    Heights heights = Heights.of(band);
+    return times.endUs() - times.startUs()
+        > 2 * SLOW_US_PER_FOOT * (heights.ceilingFeet() - heights.floorFeet());
   }
 
   /**
@@ -113,14 +141,15 @@ final class LevelParts {
         && block.footprint().equals(moved.volume().footprint());
   }
 
-  private static Part partOf(ExactVolume volume, Direction direction) {
+  private static Part partOf(ExactVolume volume, Direction direction, boolean isStay) {
     FlightPath path = volume.path();
     return path == null
         ? new Part(
             heightsOf(volume.volume().heights()),
             direction,
+            isStay,
             cells -> cells.meets(volume.volume().footprint()))
-        : new Part(Heights.of(volume), direction, cells -> cells.areCrossedBy(path));
+        : new Part(Heights.of(volume), direction, isStay, cells -> cells.areCrossedBy(path));
   }
 
   /** Returns the heights of a block. A block of the smallest possible height is a single level. */

@@ -1,6 +1,7 @@
 package hotline.flight;
 
 import hotline.line.commitment.ExactVolume;
+import hotline.planner.CruisingLevel;
 import hotline.planner.Displacement;
 import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
@@ -22,6 +23,11 @@ public final class PlannerFlights {
   private record Rebuilt(
       FlightAirspace airspace, long fromUs, long delayUs, List<FlightVolume> levelVolumes)
       implements Rebuilder {
+    @Override
+    public List<CruisingLevel> cruisingLevels() {
+      return LevelParts.cruisingLevelsOf(airspace.flown(), fromUs);
+    }
+
     @Override
     public long slowestFeetPerMinute() {
       return airspace.slowestFeetPerMinute();

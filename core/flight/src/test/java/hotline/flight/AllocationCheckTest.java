@@ -61,6 +61,8 @@ class AllocationCheckTest {
   private static final Terms TERMS = terms();
   private static final LevelAllocation ALLOCATION = LevelAllocation.of(TERMS);
 
+  private static final TerrainCheck NO_TERRAIN = TerrainCheck.of(FlownRoute.of(List.of()), null, 0);
+
   private static Position at(double lng) {
     return Position.ofDegrees(47, lng);
   }
@@ -135,15 +137,19 @@ class AllocationCheckTest {
     return block(Datum.STANDARD_PRESSURE, 8, floor, ceiling);
   }
 
+  private static SortieBuilder builder(Position origin, long widthMm) {
+    return new SortieBuilder(
+        BandReader.withoutTerrain(new InputReader(START_US, List.of(), 3_000)),
+        SortieBuilder.Clauses.of(TERMS),
+        new SortieBuilder.Options(2_000, widthMm, 0, false),
+        origin,
+        START_US);
+  }
+
   /** Returns a sortie that begins in the air, flies east, stays, and returns. */
   private static FlownRoute sortie(String out, String stay, String back) {
     return FlownRoute.of(
-        new SortieBuilder(
-                BandReader.withoutTerrain(new InputReader(START_US, List.of(), 3_000)),
-                SortieBuilder.Clauses.of(TERMS),
-                new SortieBuilder.Options(2_000, 0, 0, false),
-                at(7.2),
-                START_US)
+        builder(at(7.2), 0)
             .flyTo(1, at(8.8), Level.of(out), 200)
             .stay(2, 30 * MINUTE_US, 9_000_000, Level.of(stay))
             .flyTo(3, at(7.2), Level.of(back), 200)
@@ -180,7 +186,7 @@ class AllocationCheckTest {
   void climbsAndDescentsAreNormalButALevelOffIsNot() {
     assertThat(check(path(7.2, 8.8, 19_000, 37_000, 37_000, 15_000)).intrudes()).isFalse();
     assertThat(check(sortie("FL190", "FL370", "FL300")).intrudes()).isFalse();
-    assertThat(check(path(7.2, 8.8, 30_000, 32_975, 33_025, 37_000)).intrusions())
+    assertThat(check(path(7.2, 8.8, 30_000, 32_975, 33_025, 37_000)).intrusions(NO_TERRAIN))
         .extracting(each -> each.heights().floor())
         .containsExactly(33_000L);
   }
@@ -200,7 +206,7 @@ class AllocationCheckTest {
   @Test
   void sortieGetsALevelForEachLegAndAMoveOnlyIfItSuitsThemAll() {
     AllocationCheck both = check(sortie("FL330", "FL330", "FL340"));
-    assertThat(both.intrusions())
+    assertThat(both.intrusions(NO_TERRAIN))
         .extracting(each -> each.heights().floor(), each -> each.ownLevelChangeFeet().getAsLong())
         .containsExactly(tuple(33_000L, -2_000L), tuple(33_000L, -2_000L), tuple(34_000L, 2_000L));
     assertThat(both.changesToOwnLevels()).isEmpty();
@@ -212,15 +218,67 @@ class AllocationCheckTest {
   @Test
   void bandIsInsideOnlyIfAllOfItIs() {
     assertThat(check(band(29_000, 32_000)).intrudes()).isFalse();
-    assertThat(check(band(33_000, 34_000)).intrusions())
+    assertThat(check(band(33_000, 34_000)).intrusions(NO_TERRAIN))
         .singleElement()
         .matches(Intrusion::isWhole);
     assertThat(check(band(33_000, 34_000)).changesToOwnLevels()).containsExactly(3_000L, -3_000L);
     AllocationCheck tall = check(band(10_000, 37_000));
-    assertThat(tall.intrusions()).singleElement().matches(each -> !each.isWhole());
+    assertThat(tall.intrusions(NO_TERRAIN)).singleElement().matches(each -> !each.isWhole());
     assertThat(tall.changesToOwnLevels()).isEmpty();
     assertThat(tall.ownersEnteredBy(1_000)).isEmpty();
     assertThat(check(band(29_000, 32_000)).ownersEnteredBy(1_000)).containsExactly("south");
+  }
+
+  @Test
+  void bandThatIsPartlyInsideIsAStayUnlessItIsShortEnoughForAClimb() {
+    Sortie orbit =
+        builder(at(8), 0).stay(1, 45 * MINUTE_US, 9_000_000, new Level("FL280", "FL300")).build("");
+    for (FlownRoute stay : List.of(FlownRoute.of(orbit), band(28_000, 30_000))) {
+      assertThat(check(stay).intrusions(NO_TERRAIN))
+          .singleElement()
+          .matches(each -> each.isStay() && !each.isWhole());
+      assertThat(check(stay).ownersEnteredBy(-1_000)).containsExactly("south");
+      assertThat(check(stay).ownersEnteredBy(1_000)).isEmpty();
+    }
+    assertThat(check(band(0, 37_000)).intrusions(NO_TERRAIN))
+        .singleElement()
+        .matches(each -> !each.isStay());
+  }
+
+  @Test
+  void nearestOwnLevelIsNotBelowTheTerrainOfItsLeg() {
+    Zone zone = TERMS.zones().getFirst();
+    List<LevelBand> north = List.of(new LevelBand(80, 90), new LevelBand(180, 190));
+    List<Zone> zones = LevelAllocation.add(List.of(), "north", north, zone.cells(), zone.outline());
+    zones =
+        LevelAllocation.add(
+            zones, "south", List.of(new LevelBand(110, 130)), zone.cells(), zone.outline());
+    var low = LevelAllocation.of(TERMS.toDraft().set(Zone.CLAUSE, zones).build());
+    FlownRoute route =
+        FlownRoute.of(
+            builder(at(7.1), 0)
+                .flyTo(1, at(7.6), Level.of("FL110"), 200)
+                .flyTo(2, at(8.8), Level.of("FL130"), 200)
+                .build(""));
+    assertThat(
+            AllocationCheck.of(route, "north", low, NEVER)
+                .intrusions(TerrainCheck.of(route, TerrainCheckTest.EARTH, 1_500)))
+        .extracting(each -> each.heights().floor() + each.ownLevelChangeFeet().getAsLong())
+        .containsExactly(9_000L, 19_000L);
+  }
+
+  @Test
+  void plannerJudgesTheDirectionOfEachLegOfASortieWithOrWithoutAWidth() {
+    for (long widthMm : new long[] {0, 20_000_000}) {
+      Sortie sortie =
+          builder(at(8), widthMm)
+              .flyTo(1, Position.ofDegrees(48, 8), Level.of("FL310"), 200)
+              .flyTo(2, Position.ofDegrees(49, 7.9), Level.of("FL360"), 200)
+              .build("");
+      PlanningProblem<Integer> problem = problem(FlownRoute.of(sortie), band(0, 1_000));
+      assertThat(Planner.endsAtOpposedLevel(problem, 0, new Displacement(1_000, 0))).isTrue();
+      assertThat(Planner.endsAtOpposedLevel(problem, 0, new Displacement(2_000, 0))).isFalse();
+    }
   }
 
   @Test

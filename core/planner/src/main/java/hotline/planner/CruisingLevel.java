@@ -5,10 +5,15 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * The level of a leg that is flown at one flight level, and the levels that it can be given
@@ -27,6 +32,15 @@ public record CruisingLevel(long feet, Direction direction) {
 
   /** The level above which cruising levels are 2,000 ft apart. */
   private static final long RVSM_CEILING_FEET = 41_000;
+
+  /** The shortest leg that a path can have. */
+  private static final long LEG_DURATION_MIN_US = 60_000_000;
+
+  /**
+   * The length of the way through a point, relative to the direct way, above which that point ends
+   * a leg. It corresponds to a turn of 30° between two equal legs.
+   */
+  private static final double TURN_DETOUR_RATIO = 1.035;
 
   /** The direction from a leg's first point to its last. */
   public enum Direction {
@@ -51,23 +65,94 @@ public record CruisingLevel(long feet, Direction direction) {
    */
   static List<CruisingLevel> of(OwnFlight<?> flight, long stepFeet) {
     Rebuilder rebuilder = flight.rebuilder();
-    if (!areReachedBy(stepFeet)
-        || (rebuilder == null
-            && levelOf(
-                    flight.volumes().stream()
-                        .map(FlightVolume::path)
-                        .filter(Objects::nonNull)
-                        .toList())
-                .isEmpty())) {
+    if (!areReachedBy(stepFeet)) {
+      return List.of();
+    }
+    if (rebuilder != null) {
+      return rebuilder.cruisingLevels();
+    }
+    List<FlightPath> paths =
+        flight.volumes().stream().map(FlightVolume::path).filter(Objects::nonNull).toList();
+    Optional<Long> level = levelOf(paths);
+    if (level.isEmpty()) {
       return List.of();
     }
     long fromUs = flight.constraints().airborneAtUs().orElse(Long.MIN_VALUE);
-    return (rebuilder == null ? flight.volumes() : rebuilder.levelVolumes())
-        .stream()
-            .filter(each -> each.volume().times().endUs() > fromUs)
-            .flatMap(each -> of(each).stream())
-            .distinct()
-            .toList();
+    Stream<CruisingLevel> legs =
+        joined(paths).stream()
+            .flatMap(points -> legsOf(points).stream())
+            .filter(leg -> leg.getLast().timeUs() > fromUs)
+            .map(leg -> Direction.between(leg.getFirst().position(), leg.getLast().position()))
+            .map(direction -> new CruisingLevel(level.get(), direction));
+    Stream<CruisingLevel> stays =
+        flight.volumes().stream()
+            .filter(each -> each.path() == null && each.volume().times().endUs() > fromUs)
+            .flatMap(each -> ofStay(each.volume().heights()).stream());
+    return Stream.concat(legs, stays).distinct().toList();
+  }
+
+  /** Returns the cruising level at a pressure altitude, or empty if it lies between two. */
+  public static Optional<CruisingLevel> near(long feet, Direction direction) {
+    long level = HALF_LEVEL_FEET * Math.round((double) feet / HALF_LEVEL_FEET);
+    return Math.abs(feet - level) > JITTER_FEET
+        ? Optional.empty()
+        : Optional.of(new CruisingLevel(level, direction));
+  }
+
+  /**
+   * Divides a path into legs at its turns. Each leg begins with the last point of the previous one.
+   * A slight change of track is no turn, so a path that wavers around north has one direction.
+   */
+  public static List<List<PathPoint>> legsOf(List<PathPoint> points) {
+    List<List<PathPoint>> legs = new ArrayList<>();
+    Deque<List<PathPoint>> undivided = new ArrayDeque<>(List.of(points));
+    while (!undivided.isEmpty()) {
+      List<PathPoint> next = undivided.pop();
+      findTurn(next)
+          .ifPresentOrElse(
+              turn -> {
+                undivided.push(next.subList(turn, next.size()));
+                undivided.push(next.subList(0, turn + 1));
+              },
+              () -> legs.add(next));
+    }
+    return legs;
+  }
+
+  /** Returns the index of the point that is the greatest detour, if that amounts to a turn. */
+  private static OptionalInt findTurn(List<PathPoint> points) {
+    PathPoint first = points.getFirst();
+    PathPoint last = points.getLast();
+    double longestMm = TURN_DETOUR_RATIO * first.position().distanceMm(last.position());
+    OptionalInt turn = OptionalInt.empty();
+    long earliestUs = first.timeUs() + LEG_DURATION_MIN_US;
+    for (int i = 1; points.get(i).timeUs() <= last.timeUs() - LEG_DURATION_MIN_US; i++) {
+      PathPoint point = points.get(i);
+      if (point.timeUs() >= earliestUs) {
+        earliestUs = point.timeUs() + LEG_DURATION_MIN_US;
+        Position at = point.position();
+        long lengthMm = first.position().distanceMm(at) + at.distanceMm(last.position());
+        if (lengthMm > longestMm) {
+          longestMm = (double) lengthMm;
+          turn = OptionalInt.of(i);
+        }
+      }
+    }
+    return turn;
+  }
+
+  /** Joins each path to the previous one, if it begins where that one ends. */
+  private static List<List<PathPoint>> joined(List<FlightPath> paths) {
+    List<List<PathPoint>> joined = new ArrayList<>();
+    for (FlightPath path : paths) {
+      List<PathPoint> points = path.points();
+      if (!joined.isEmpty() && joined.getLast().getLast().equals(points.getFirst())) {
+        joined.getLast().addAll(points.subList(1, points.size()));
+      } else {
+        joined.add(new ArrayList<>(points));
+      }
+    }
+    return joined;
   }
 
   /** Returns whether whole steps of the given size lead from one cruising level to another. */
@@ -75,13 +160,8 @@ public record CruisingLevel(long feet, Direction direction) {
     return LEVEL_FEET % stepFeet == 0 || stepFeet % LEVEL_FEET == 0;
   }
 
-  private static Optional<CruisingLevel> of(FlightVolume volume) {
-    FlightPath path = volume.path();
-    if (path != null) {
-      return levelOf(List.of(path)).map(level -> new CruisingLevel(level, directionOf(path)));
-    }
-    // A stay at one level is a block of the smallest possible height.
-    HeightBand band = volume.volume().heights();
+  /** Returns the level of a stay at one level, which is a block of the smallest possible height. */
+  private static Optional<CruisingLevel> ofStay(HeightBand band) {
     return band.datum() == Datum.STANDARD_PRESSURE
             && band.ceiling() - band.floor() == 1
             && band.floor() % HALF_LEVEL_FEET == 0
@@ -104,11 +184,6 @@ public record CruisingLevel(long feet, Direction direction) {
     return heights.getMin() < level - JITTER_FEET || heights.getMax() > level + JITTER_FEET
         ? Optional.empty()
         : Optional.of(level);
-  }
-
-  private static Direction directionOf(FlightPath path) {
-    return Direction.between(
-        path.points().getFirst().position(), path.points().getLast().position());
   }
 
   /**

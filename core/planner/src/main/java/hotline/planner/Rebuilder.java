@@ -17,6 +17,9 @@ public interface Rebuilder {
   /** Returns the volumes that a change of level shifts, without any climb or descent. */
   List<FlightVolume> levelVolumes();
 
+  /** Returns the cruising levels of the legs that the flight has yet to fly. */
+  List<CruisingLevel> cruisingLevels();
+
   /** Returns the slowest rate at which the flight climbs and descends. */
   long slowestFeetPerMinute();
 }

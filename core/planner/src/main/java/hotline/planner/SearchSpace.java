@@ -231,6 +231,7 @@ final class SearchSpace<K> {
       case ALLOWED -> Optional.empty();
       case FORBIDDEN -> Optional.of(Obstacle.FORBIDDEN);
       case OCCUPIED -> Optional.of(Obstacle.OTHER_FLIGHTS);
+      case TOO_LOW -> Optional.of(Obstacle.LIMITS);
       case ALLOCATED -> Optional.of(Obstacle.ALLOCATED);
       case NOT_KNOWN -> Optional.of(Obstacle.NOT_KNOWN);
     };

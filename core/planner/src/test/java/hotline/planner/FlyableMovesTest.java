@@ -12,6 +12,7 @@ import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -256,6 +257,19 @@ class FlyableMovesTest {
     var problem = problem(List.of(proposable("a", List.of(out, back), false)), List.of());
     assertThat(LongStream.of(1_000, 2_000))
         .allMatch(feet -> Planner.endsAtOpposedLevel(problem, "a", new Displacement(feet, 0)));
+  }
+
+  @Test
+  void pathThatWaversAroundNorthHasOneDirection() {
+    List<FlightVolume> pieces = new ArrayList<>();
+    Position from = CENTRE;
+    for (int track : new int[] {8, 357, 6, 355, 9}) {
+      pieces.addAll(cruise(from, track, 19_000, 60 + 10 * pieces.size()));
+      from = from.toward(track * 1_000L, 49 * NM_MM);
+    }
+    var problem = problem(List.of(proposable("a", pieces, false)), List.of());
+    assertThat(Planner.endsAtOpposedLevel(problem, "a", new Displacement(1_000, 0))).isTrue();
+    assertThat(Planner.endsAtOpposedLevel(problem, "a", new Displacement(2_000, 0))).isFalse();
   }
 
   @Test

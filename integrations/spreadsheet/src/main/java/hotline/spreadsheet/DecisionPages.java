@@ -116,8 +116,7 @@ final class DecisionPages {
         conflicts = preview.conflicts();
         preview.crossings().forEach(each -> remarks.add(Sentence.from(each.words())));
         preview.obstacles().forEach(each -> remarks.add(each.describe()));
-        Optional.ofNullable(preview.levels())
-            .ifPresent(each -> remarks.add(each.describeForImport()));
+        remarks.addAll(preview.describeLevelsForImport());
         Optional.ofNullable(preview.route()).ifPresent(remarks::add);
         if (preview.broad() != null) {
           remarks.add(Sentence.of("broad.declared", preview.broad().flight().words()));

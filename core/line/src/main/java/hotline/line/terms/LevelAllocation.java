@@ -2,7 +2,6 @@ package hotline.line.terms;
 
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.Cells;
-import hotline.airspace.Footprint;
 import hotline.airspace.Position;
 import hotline.line.base.Codecs;
 import hotline.text.BadInput;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -246,12 +244,28 @@ public final class LevelAllocation {
    * @throws BadInput if the draft introduces a problem
    */
   public static void requireNoNewProblem(Terms previous, Terms drafted) {
-    List<Sentence> known = of(previous).problems;
-    for (Sentence problem : of(drafted).problems) {
+    List<Sentence> known = problemsAndCautions(previous);
+    for (Sentence problem : problemsAndCautions(drafted)) {
       if (!known.contains(problem)) {
         throw new BadInput("levels.error.draft", problem);
       }
     }
+  }
+
+  private static List<Sentence> problemsAndCautions(Terms terms) {
+    LevelAllocation allocation = of(terms);
+    return Stream.concat(
+            allocation.problems.stream(), allocation.findCautions(terms.minima()).stream())
+        .toList();
+  }
+
+  /**
+   * Returns a caution for the shares whose zones do not overlap, but whose levels do not keep two
+   * parties apart. Unlike a share with a {@linkplain #problems problem}, they remain in use. This
+   * can take many milliseconds.
+   */
+  public List<Sentence> findCautions(AgreedMinima minima) {
+    return NeighbouringShares.findTooClose(shares, minima);
   }
 
   /** Returns whether all levels are shared. */
@@ -276,16 +290,7 @@ public final class LevelAllocation {
 
   /** Returns the shares that apply at a position. */
   public List<Share> sharesAt(Position position) {
-    return select(share -> share.cells().contains(position));
-  }
-
-  /** Returns the shares that apply in any part of a footprint. */
-  public List<Share> sharesMeeting(Footprint footprint) {
-    return select(share -> share.cells().meets(footprint));
-  }
-
-  private List<Share> select(Predicate<Share> filter) {
-    return shares.stream().filter(filter).toList();
+    return shares.stream().filter(share -> share.cells().contains(position)).toList();
   }
 
   /** Returns the party that has a pressure altitude at a position, or empty if it is shared. */
@@ -294,15 +299,6 @@ public final class LevelAllocation {
         .filter(share -> share.includes(pressureFt, pressureFt))
         .map(Share::party)
         .findFirst();
-  }
-
-  /** Returns the parties that have any of the heights in any part of a footprint. */
-  public List<String> ownersWithin(Footprint footprint, long floorFt, long ceilingFt) {
-    return shares.stream()
-        .filter(share -> share.overlaps(floorFt, ceilingFt) && share.cells().meets(footprint))
-        .map(Share::party)
-        .distinct()
-        .toList();
   }
 
   /** Returns the levels of a party at a position, in ascending order. */

@@ -1,7 +1,10 @@
 package hotline.line.sheet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hotline.airspace.Cells;
+import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.LevelBand;
@@ -9,6 +12,7 @@ import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.TermsSamples;
 import hotline.line.terms.Zone;
+import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -132,6 +136,56 @@ class LevelAllocationTest {
     Terms tight = edit(BASE, "levels", "north = FL300 = east", "south = FL310 = east");
     assertThat(errorOf(tight, "separation-vertical", "2000 ft")).contains("2000 ft apart");
     assertThat(errorOf(tight, "zones", EAST + " = 5 NM = 2000 ft")).contains("2000 ft apart");
+  }
+
+  /** Adds a share in one of the finest cells around a position, without the checks of a draft. */
+  private static Terms withShare(Terms terms, String party, int level, double lng) {
+    Cells cells = Cells.covering(new Circle(Position.ofDegrees(47, lng), 1), 13, 6);
+    List<Zone> zones =
+        LevelAllocation.add(
+            terms.zones(),
+            party,
+            List.of(new LevelBand(level, level)),
+            cells,
+            Cells.corners(cells.id(0)));
+    return terms.toDraft().set(Zone.CLAUSE, zones).build();
+  }
+
+  private static List<Sentence> cautionsOf(Terms terms) {
+    return LevelAllocation.of(terms).findCautions(terms.minima());
+  }
+
+  @Test
+  void neighbouringZonesAreTooCloseOnlyWithinBothMinima() {
+    Terms north = withShare(BASE, "north", 250, 8);
+    // At this latitude, 0.1 degrees of longitude are 4.1 NM, and a cell is less than 1 NM wide.
+    assertThat(cautionsOf(withShare(north, "south", 250, 8.04)))
+        .singleElement()
+        .asString()
+        .contains("FL250 of north and FL250 of south", "5 NM");
+    assertThat(cautionsOf(withShare(north, "south", 255, 8.1))).hasSize(1);
+    assertThat(cautionsOf(withShare(north, "south", 260, 8.04))).isEmpty();
+    assertThat(cautionsOf(withShare(north, "south", 250, 8.18))).isEmpty();
+    assertThat(cautionsOf(withShare(north, "north", 250, 8.04))).isEmpty();
+    assertThat(cautionsOf(withShare(withShare(BASE, "north", 410, 8), "south", 420, 8.04)))
+        .hasSize(1);
+  }
+
+  @Test
+  void draftIsRefusedIfItBringsNeighbouringZonesWithinTheMinima() {
+    Terms apart = withShare(withShare(BASE, "north", 250, 8), "south", 250, 8.18);
+    assertThat(errorOf(apart, "separation-horizontal", "10 NM")).contains("less than 10 NM apart");
+    assertThatThrownBy(
+            () -> LevelAllocation.requireNoNewProblem(apart, withShare(apart, "south", 250, 8.04)))
+        .hasMessageContaining("less than 5 NM apart");
+  }
+
+  @Test
+  void neighbouringZonesInSignedTermsRemainInUse() {
+    Terms signed = withShare(withShare(BASE, "north", 250, 8), "south", 250, 8.04);
+    assertThat(LevelAllocation.of(signed).shares()).hasSize(2);
+    assertThat(LevelAllocation.of(signed).problems()).isEmpty();
+    assertThat(cautionsOf(edit(signed, "reply-by", "3 min"))).hasSize(1);
   }
 
   @Test

@@ -2,6 +2,7 @@ package hotline.api.view;
 
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The flight levels that the terms give to the parties.
@@ -10,9 +11,18 @@ import java.util.List;
  * @param hiddenZones the names of the zones that only state an allocation for the area or for
  *     another zone, and so are not places of their own
  * @param problems why some allocations in the terms are not used
+ * @param cautions the allocations in neighbouring zones that are used, but do not keep the minima
  */
 public record AllocatedLevels(
-    List<LevelRegion> regions, List<String> hiddenZones, List<Sentence> problems) {
+    List<LevelRegion> regions,
+    List<String> hiddenZones,
+    List<Sentence> problems,
+    List<Sentence> cautions) {
+  /** Treats missing cautions as none, because nodes of earlier releases omit them. */
+  public AllocatedLevels {
+    cautions = Objects.requireNonNullElse(cautions, List.of());
+  }
+
   /** A region with its bands, the highest first. The levels between them are shared. */
   public record LevelRegion(Sentence title, List<AllocatedBand> bands) {}
 

@@ -25,9 +25,11 @@ public record LevelFinding(
 
   /** How the flight relates to the levels of the other parties. */
   public enum Result {
-    /** It cruises or stays in them. */
+    /** It cruises or stays in them, wholly or with a part of its band. */
     INSIDE,
-    /** It has a band that includes some of them, through which it may only climb or descend. */
+    /**
+     * It has a block that includes some of them, and is short enough to be a climb or a descent.
+     */
     OVERLAPS,
     /** It has heights that are not flight levels. */
     NOT_KNOWN

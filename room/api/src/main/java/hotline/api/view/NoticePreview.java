@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param broad the blocks and their consequences; null for an exact flight
  * @param disclosure what other parties can obtain; null from a node of an earlier release
  * @param levels whether the flight is in another party's levels; null if it is known not to be
+ * @param terrain a caution that names known terrain above a level leg or a stay; null if none is
+ *     known
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -37,7 +40,11 @@ public record NoticePreview(
     List<FlightObstacle> obstacles,
     @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad,
     @Nullable Sentence disclosure,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LevelFinding levels) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LevelFinding levels,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Sentence terrain) {
+  /** The key of the note in an import's review that known terrain is above a flight. */
+  public static final String TERRAIN_IMPORT_KEY = "terrain.above.import";
+
   /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
   public NoticePreview {
     obstacles = Objects.requireNonNullElse(obstacles, List.of());
@@ -62,6 +69,7 @@ public record NoticePreview(
         List.of(),
         null,
         Sentence.of("broad.obtains.exact"),
+        null,
         null);
   }
 
@@ -81,7 +89,8 @@ public record NoticePreview(
         obstacles,
         broad,
         disclosure,
-        levels);
+        levels,
+        terrain);
   }
 
   /** Returns a copy of this preview with the given obstacles. */
@@ -97,11 +106,15 @@ public record NoticePreview(
         found,
         broad,
         disclosure,
-        levels);
+        levels,
+        terrain);
   }
 
-  /** Returns a copy of this preview with the given finding about the allocated levels. */
-  public NoticePreview withLevels(@Nullable LevelFinding finding) {
+  /**
+   * Returns a copy of this preview with the findings about the allocated levels and the terrain. An
+   * empty caution means that no terrain is known to be above the flight.
+   */
+  public NoticePreview withLevels(@Nullable LevelFinding finding, Sentence terrainCaution) {
     return new NoticePreview(
         crossings,
         conflicts,
@@ -113,7 +126,16 @@ public record NoticePreview(
         obstacles,
         broad,
         disclosure,
-        finding);
+        finding,
+        terrainCaution.isEmpty() ? null : terrainCaution);
+  }
+
+  /** Returns the findings about the terrain and the allocated levels, as notes of an import. */
+  public List<Sentence> describeLevelsForImport() {
+    return Stream.concat(
+            Stream.ofNullable(terrain).map(each -> Sentence.of(TERRAIN_IMPORT_KEY, each)),
+            Stream.ofNullable(levels).map(LevelFinding::describeForImport))
+        .toList();
   }
 
   /** Returns a copy of this preview for a broad flight. */
@@ -129,7 +151,8 @@ public record NoticePreview(
         obstacles,
         blocks,
         Sentence.of("broad.obtains.broad"),
-        levels);
+        levels,
+        terrain);
   }
 
   /**

@@ -14,7 +14,6 @@ import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.BroadViews.FlightCounts;
-import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.console.map.MapDrawing;
@@ -167,7 +166,7 @@ public record ImportPage(
               Stream.concat(
                   Stream.concat(
                       preview.crossings().stream().map(each -> each.words()),
-                      Stream.ofNullable(preview.levels()).map(LevelFinding::describeForImport)),
+                      preview.describeLevelsForImport().stream()),
                   Stream.ofNullable(preview.broad()).flatMap(each -> each.brokenRules().stream())))
           .toList();
     } catch (RefusedException refused) {

@@ -456,6 +456,7 @@ public final class NoticeForm {
           NoticePreview known = api.noticePreviews().preview(readDeclareRequest());
           parameters.put("obstacles", known.obstacles());
           Optional.ofNullable(known.levels()).ifPresent(each -> parameters.put("levels", each));
+          Optional.ofNullable(known.terrain()).ifPresent(each -> parameters.put("terrain", each));
         }
       }
     }

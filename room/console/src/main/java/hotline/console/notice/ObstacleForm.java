@@ -110,12 +110,16 @@ public final class ObstacleForm {
         .toString();
   }
 
-  /** Returns the summary of a check without the obstacles, which the page lists with buttons. */
+  /**
+   * Returns the summary of a check without the obstacles and the terrain, which the page shows
+   * separately.
+   */
   public static Sentence summaryWithoutObstacles(FlightCheck check) {
     Sentence summary = check.summary();
     for (FlightObstacle each : check.preview().obstacles()) {
       summary = summary.replace(each.describe(), Sentence.EMPTY);
     }
-    return summary;
+    Sentence terrain = check.preview().terrain();
+    return terrain == null ? summary : summary.replace(terrain, Sentence.EMPTY);
   }
 }

@@ -94,6 +94,10 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         summary = withCaution(summary, each.describe());
       }
     }
+    Sentence terrain = preview.terrain();
+    if (terrain != null) {
+      summary = withCaution(summary, terrain);
+    }
     List<String> untimely =
         preview.conflicts().stream()
             .filter(each -> each.certainty() == Certainty.POSSIBLE)

@@ -88,12 +88,14 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     levels = new LevelFinder(context, store, finder);
   }
 
-  /** Adds to the preview of a flight its obstacles, and whether it is in another party's levels. */
+  /** Adds to the preview of a flight its obstacles, and the findings about its levels. */
   public NoticePreview complete(
       NoticePreview preview, DraftedFlight flight, NoticeRequest.Declare request) {
     return preview
         .withObstacles(finder.obstaclesOf(flight, request))
-        .withLevels(levels.findingOf(flight, request).orElse(null));
+        .withLevels(
+            levels.findingOf(flight, request).orElse(null),
+            levels.terrainCautionOf(flight, request));
   }
 
   @Override
@@ -118,7 +120,9 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     return planning
         .preview(flight)
         .withObstacles(finder.keepOutsOf(flight, request))
-        .withLevels(levels.findingOf(flight, request).orElse(null));
+        .withLevels(
+            levels.findingOf(flight, request).orElse(null),
+            levels.terrainCautionOf(flight, request));
   }
 
   @Override

@@ -9,6 +9,7 @@ import hotline.api.view.PlanViews;
 import hotline.flight.AllocationCheck;
 import hotline.flight.FlightAirspace;
 import hotline.flight.OtherPartyLevels;
+import hotline.flight.TerrainCheck;
 import hotline.line.notice.Notice;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.Planning;
@@ -27,8 +28,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Compares flights with the allocation of levels, from what this node already knows. It sends
- * nothing to other parties. This class is thread-safe.
+ * Compares flights with the allocation of levels and the terrain, from what this node already
+ * knows. It sends nothing to other parties. This class is thread-safe.
  */
 final class LevelFinder {
   private final ViewContext context;
@@ -43,9 +44,26 @@ final class LevelFinder {
 
   /** Returns the finding for a flight that is about to be declared or amended. */
   Optional<LevelFinding> findingOf(DraftedFlight draft, NoticeRequest.Declare request) {
-    var flight =
-        new Flight(draft.notice(), draft.airspace(), request.withoutBlocks(), draft.terms());
-    return findOwn(flight, LevelAllocation.of(draft.terms()), 0, /* isDraft= */ true);
+    return findOwn(
+        toFlight(draft, request), LevelAllocation.of(draft.terms()), 0, /* isDraft= */ true);
+  }
+
+  /** Names the known terrain above what a draft has yet to fly, or returns an empty sentence. */
+  Sentence terrainCautionOf(DraftedFlight draft, NoticeRequest.Declare request) {
+    Flight flight = toFlight(draft, request);
+    return LevelWarnings.describe(
+        obstacles.terrainOf(flight).check().from(aheadFromUs(flight)), draft.terms());
+  }
+
+  private static Flight toFlight(DraftedFlight draft, NoticeRequest.Declare request) {
+    return new Flight(draft.notice(), draft.airspace(), request.withoutBlocks(), draft.terms());
+  }
+
+  /** Returns the time before which a flight is ignored, because it has been flown. */
+  private long aheadFromUs(Flight flight) {
+    return obstacles.isAirborne(flight)
+        ? Micros.fromInstant(context.clock().instant())
+        : Long.MIN_VALUE;
   }
 
   /** Returns the finding for a declared flight of any party. */
@@ -70,22 +88,24 @@ final class LevelFinder {
 
   private Optional<LevelFinding> findOwn(
       Flight flight, LevelAllocation allocation, long offsetFeet, boolean isDraft) {
-    long fromUs =
-        obstacles.isAirborne(flight)
-            ? Micros.fromInstant(context.clock().instant())
-            : Long.MIN_VALUE;
+    long fromUs = aheadFromUs(flight);
     AllocationCheck check =
         AllocationCheck.of(flight.airspace().flown(), context.party(), allocation, fromUs);
-    Sentence words = LevelWarnings.describe(check);
     if (!check.intrudes()) {
       return check.isKnown()
           ? Optional.empty()
-          : Optional.of(new LevelFinding(Result.NOT_KNOWN, words, null, false));
+          : Optional.of(
+              new LevelFinding(Result.NOT_KNOWN, Sentence.of("own-level.not-known"), null, false));
     }
-    List<AllocationCheck.Intrusion> intrusions = check.intrusions();
-    boolean isInside = intrusions.stream().anyMatch(AllocationCheck.Intrusion::isWhole);
+    TerrainConstraints terrain = obstacles.terrainOf(flight);
+    TerrainCheck terrainAhead = terrain.check().from(fromUs);
+    Sentence words = LevelWarnings.describe(check, terrainAhead);
+    List<AllocationCheck.Intrusion> intrusions = check.intrusions(terrainAhead);
+    boolean isInside = intrusions.stream().anyMatch(each -> each.isWhole() || each.isStay());
     Result result = isInside ? Result.INSIDE : Result.OVERLAPS;
-    Optional<Long> nearest = nearestChange(flight, check, offsetFeet);
+    List<Long> changes =
+        check.changesToOwnLevels().stream().filter(feet -> terrain.permits(feet, fromUs)).toList();
+    Optional<Long> nearest = nearestChange(flight, changes, offsetFeet);
     boolean isWithinLimits = nearest.filter(feet -> isMove(flight, feet, offsetFeet)).isPresent();
     Optional<FlightObstacle.Choice> choice =
         nearest.flatMap(feet ->
@@ -104,16 +124,11 @@ final class LevelFinder {
             isWithinLimits && choice.isPresent()));
   }
 
-  /** Returns the nearest change that the terrain allows, and prefers one that is a valid move. */
-  private Optional<Long> nearestChange(Flight flight, AllocationCheck check, long offsetFeet) {
+  /** Returns the first of the changes, and prefers one that is a valid move. */
+  private Optional<Long> nearestChange(Flight flight, List<Long> changes, long offsetFeet) {
     if (obstacles.isLinked(flight)) {
       return Optional.empty();
     }
-    TerrainConstraints terrain = obstacles.terrainOf(flight);
-    List<Long> changes =
-        check.changesToOwnLevels().stream()
-            .filter(feet -> -terrain.descentMaxFeet() <= feet && feet <= terrain.climbMaxFeet())
-            .toList();
     return changes.stream()
         .filter(feet -> isMove(flight, feet, offsetFeet))
         .findFirst()

@@ -102,7 +102,9 @@ final class ObstacleChoices {
     for (long level = first;
         level <= last && level - lowest <= terrain.climbMaxFeet();
         level += LEVEL_FEET) {
-      Optional<Clearance> found = tryLevel(level, level - lowest);
+      Optional<Clearance> found =
+          tryLevel(level, level - lowest)
+              .filter(each -> terrain.permits(each.move().feet(), movesFromUs));
       if (found.isPresent()) {
         return found;
       }

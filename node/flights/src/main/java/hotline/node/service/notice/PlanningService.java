@@ -379,7 +379,7 @@ public final class PlanningService {
     for (Sentence warning : keepOutWarnings(airspace.flown().volumes(), terms)) {
       reply = withNoteIfSuccessful(reply, warning);
     }
-    Sentence levels = LevelWarnings.of(airspace.flown(), context.party(), terms);
+    Sentence levels = LevelWarnings.of(airspace.flown(), context, terms);
     reply = levels.isEmpty() ? reply : withNoteIfSuccessful(reply, levels);
     return reply.done() && answeredMessageId != null
         ? answerWilco(reply, answeredMessageId, ref)

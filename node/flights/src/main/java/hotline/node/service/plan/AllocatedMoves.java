@@ -9,6 +9,7 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.LevelAllocation;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
+import hotline.planner.MoveRestrictions.Permission;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
@@ -67,9 +68,22 @@ final class AllocatedMoves {
         });
   }
 
-  /** Returns a problem in which no flight moves into another party's levels. */
+  /**
+   * Returns a problem in which no flight moves into another party's levels, or to a level below
+   * known terrain.
+   */
   PlanningProblem<NoticeRef> restrict(PlanningProblem<NoticeRef> problem) {
-    return AllocationCheck.restrict(problem, this::checkOf);
+    return AllocationCheck.restrict(
+        problem.withRestrictions((flight, move) ->
+            move.feet() > 0 && !permitsClimb(flight, move.feet())
+                ? Permission.TOO_LOW
+                : problem.restrictions().permissionToMove(flight, move)),
+        this::checkOf);
+  }
+
+  private boolean permitsClimb(NoticeRef ref, long feet) {
+    MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
+    return survey.terrainConstraintsOf(flight).permits(feet, flight.movesFromUs());
   }
 
   /**

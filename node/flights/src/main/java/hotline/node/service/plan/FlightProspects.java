@@ -114,8 +114,7 @@ final class FlightProspects {
     return isInTime
         && move.feet() % limits.verticalStepFt() == 0
         && Math.abs(move.feet()) <= climbMaxFeet()
-        && (move.feet() == 0
-            || (-move.feet() <= terrain.descentMaxFeet() && move.feet() <= terrain.climbMaxFeet()))
+        && terrain.permits(move.feet(), flight.movesFromUs())
         && after(move).isPresent();
   }
 

@@ -135,7 +135,7 @@ public final class OutlookService implements OutlookApi {
   private List<Sentence> cautionsFor(
       Notice notice, MovableFlight flight, Displacement move, FlightAirspace moved, Terms terms) {
     List<Sentence> cautions = new ArrayList<>();
-    cautions.add(LevelWarnings.of(moved.flown(), context.party(), terms));
+    cautions.add(LevelWarnings.of(moved.flown(), context, terms));
     if (endsAtOpposedLevel(flight, move, terms)) {
       cautions.add(Sentence.of("board.caution.opposed"));
     }

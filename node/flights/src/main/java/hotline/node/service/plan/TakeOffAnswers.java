@@ -85,7 +85,7 @@ final class TakeOffAnswers {
     }
     List<Sentence> cautions = new ArrayList<>();
     survey.notedTakeOff().ifPresent(at -> cautions.add(Sentence.of("take-off.caution.left", at)));
-    cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context.party(), survey.terms));
+    cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context, survey.terms));
     if (!survey.followers.isEmpty()
         && (survey.now.amends() || answer.outcome() == Outcome.NO_MOVE)) {
       List<String> references = survey.followers.stream().map(PlanText::shortReference).toList();

@@ -1,5 +1,6 @@
 package hotline.node.service.terms;
 
+import hotline.airspace.AgreedMinima;
 import hotline.api.view.AllocatedLevels;
 import hotline.api.view.AllocatedLevels.AllocatedBand;
 import hotline.api.view.AllocatedLevels.LevelRegion;
@@ -8,8 +9,10 @@ import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.LevelAllocation.Share;
 import hotline.line.terms.Terms;
 import hotline.line.terms.ZoneFields;
+import hotline.node.base.BoundedMap;
 import hotline.text.Sentence;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the view of the allocation of levels in some terms. */
 final class AllocationViews {
+  private static final int CACHED_ALLOCATIONS_MAX = 16;
+
+  private record Geometry(List<Share> shares, AgreedMinima minima) {}
+
+  /** Many pages read the terms, and the cautions are slow to compute. */
+  private static final Map<Geometry, List<Sentence>> CAUTIONS =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_ALLOCATIONS_MAX));
+
   private AllocationViews() {}
 
   /** Returns the view, or null if the terms have no allocation, not even an invalid one. */
@@ -40,7 +51,10 @@ final class AllocationViews {
     return new AllocatedLevels(
         byRegion.values().stream().map(shares -> toView(shares, terms)).toList(),
         hiddenZones,
-        allocation.problems());
+        allocation.problems(),
+        CAUTIONS.computeIfAbsent(
+            new Geometry(allocation.shares(), terms.minima()),
+            key -> allocation.findCautions(key.minima())));
   }
 
   private static Optional<Sentence> nameOfRegion(Share share, Terms terms) {

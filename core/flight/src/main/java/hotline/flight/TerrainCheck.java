@@ -1,0 +1,248 @@
+package hotline.flight;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.FlightPath;
+import hotline.airspace.Footprint;
+import hotline.airspace.Outline;
+import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.typed.EarthSurface;
+import hotline.airspace.typed.EarthSurface.Ground;
+import hotline.flight.Sortie.Reference;
+import hotline.line.commitment.ExactVolume;
+import hotline.planner.MoveConstraints;
+import hotline.text.BadInput;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares a route with the terrain under its airspace. It finds the level legs and stays that are
+ * below known terrain, and decides which changes of level may be advised.
+ *
+ * <p>The climbs and descents of a sortie are not compared, because their volumes reach the ground.
+ * A flight level is taken as an altitude in the standard atmosphere. Instances are immutable.
+ */
+public final class TerrainCheck {
+  /** The height that an advised level leaves above the terrain, beyond all margins. */
+  private static final long CLEARANCE_FEET = 1_000;
+
+  /** The lowest level to which a flight descends where the terrain is unknown. */
+  private static final long UNKNOWN_TERRAIN_FLOOR_FEET = 18_000;
+
+  /** How much the height of a recorded path may vary while the aircraft keeps its level. */
+  private static final long LEVEL_RANGE_FEET = 200;
+
+  /**
+   * Known terrain that a level leg or a stay does not clear.
+   *
+   * @param heights the level or band of the flight there
+   * @param place a position in or at the edge of the airspace that contains the terrain
+   * @param groundFeet the highest elevation above sea level in that airspace
+   */
+  public record Obstruction(Heights heights, Position place, long groundFeet) {}
+
+  /**
+   * A volume of the route, with the ground under it.
+   *
+   * @param leg the index of its leg, or 0 if the flight is not a sortie
+   * @param reference how its level was entered, or null if the flight is not a sortie
+   * @param heights the heights of the aircraft, without any buffer
+   * @param seaFeet the height of sea level in the datum of the volume
+   * @param ground null if any of it is unknown
+   */
+  private record Part(
+      int leg,
+      @Nullable Reference reference,
+      ExactVolume exact,
+      Heights heights,
+      long seaFeet,
+      @Nullable Ground ground) {
+    boolean isPressure() {
+      return heights.datum() == Datum.STANDARD_PRESSURE;
+    }
+
+    /** Returns the altitude of the volume's floor, which includes the buffer of a path. */
+    long floorFeet() {
+      return Heights.of(exact.volume().heights()).floorFeet() - seaFeet;
+    }
+
+    boolean isBelowTerrain() {
+      if (ground == null || (exact.path() != null && depthFeet() > LEVEL_RANGE_FEET)) {
+        return false;
+      }
+      long topFeet = toFeet(ground.highestMm() + ground.marginMm());
+      // Heights above the ground become a band that is at least as deep as the terrain is uneven.
+      boolean mayFollowGround =
+          reference != Reference.PRESSURE
+              && depthFeet() >= topFeet - toFeet(ground.lowestMm() - ground.marginMm());
+      return (mayFollowGround ? heights.ceilingFeet() : heights.floorFeet()) - seaFeet < topFeet;
+    }
+
+    private long depthFeet() {
+      return heights.ceilingFeet() - heights.floorFeet();
+    }
+
+    /** Returns how far the floor is above the lowest altitude that may be advised here. */
+    long spareFeet(long datumMarginFeet) {
+      return floorFeet()
+          - (ground == null
+              ? UNKNOWN_TERRAIN_FLOOR_FEET
+              : toFeet(ground.highestMm() + ground.marginMm())
+                  + (isPressure() ? datumMarginFeet : 0)
+                  + CLEARANCE_FEET);
+    }
+  }
+
+  private final List<Part> parts;
+  private final long datumMarginFeet;
+  private final long descentMaxFeet;
+  private final long climbMinFeet;
+
+  private TerrainCheck(List<Part> parts, long datumMarginFeet) {
+    this.parts = parts;
+    this.datumMarginFeet = datumMarginFeet;
+    long descentFeet = MoveConstraints.UNLIMITED_FEET;
+    long climbFeet = 0;
+    for (Part each : parts) {
+      long spareFeet = each.spareFeet(datumMarginFeet);
+      descentFeet = each.isPressure() ? Math.clamp(spareFeet, 0, descentFeet) : 0;
+      climbFeet = each.isBelowTerrain() ? Math.max(climbFeet, -spareFeet) : climbFeet;
+    }
+    descentMaxFeet = descentFeet;
+    climbMinFeet = climbFeet;
+  }
+
+  /**
+   * Checks a whole route. Use {@link #from} for an aircraft that has flown a part of it.
+   *
+   * @param earth the terrain, or null if none is known
+   */
+  public static TerrainCheck of(
+      FlownRoute route, @Nullable EarthSurface earth, long datumMarginFeet) {
+    List<Part> parts = new ArrayList<>();
+    Sortie sortie = route.sortie();
+    if (sortie == null) {
+      route.volumes().forEach(each -> parts.add(partOf(0, null, each, earth)));
+    } else {
+      for (Sortie.Piece piece : sortie.pieces()) {
+        Sortie.Leg leg = sortie.legs().get(piece.leg());
+        if (!leg.isOnGround()) {
+          parts.add(partOf(piece.leg(), leg.reference(), piece.level(), earth));
+        }
+      }
+    }
+    return new TerrainCheck(parts, datumMarginFeet);
+  }
+
+  private static Part partOf(
+      int leg, @Nullable Reference reference, ExactVolume exact, @Nullable EarthSurface earth) {
+    Footprint footprint = exact.volume().footprint();
+    Heights heights = heightsOf(exact);
+    Ground ground = findGround(earth, footprint);
+    // Sea level is slow to compute, and a leg of a sortie needs it only where the ground is known.
+    long seaFeet =
+        earth == null || heights.datum().isInFeet() || (ground == null && reference != null)
+            ? 0
+            : toFeet(earth.seaLevel(footprint).highestMm());
+    return new Part(leg, reference, exact, heights, seaFeet, ground);
+  }
+
+  private static Heights heightsOf(ExactVolume exact) {
+    FlightPath path = exact.path();
+    if (path == null) {
+      return LevelParts.heightsOf(exact.volume().heights());
+    }
+    var heights = path.points().stream().mapToLong(PathPoint::height).summaryStatistics();
+    return new Heights(path.datum(), heights.getMin(), heights.getMax());
+  }
+
+  private static @Nullable Ground findGround(@Nullable EarthSurface earth, Footprint footprint) {
+    try {
+      return earth == null ? null : earth.ground(footprint);
+    } catch (BadInput unknownTerrain) {
+      return null;
+    }
+  }
+
+  private static long toFeet(long mm) {
+    return Math.ceilDiv(10 * mm, Datum.TENTHS_OF_MM_PER_FOOT);
+  }
+
+  /** Returns the check of the part of the route that has not ended at the given time. */
+  public TerrainCheck from(long fromUs) {
+    return select(each -> each.exact().occupiedTimes().endUs() > fromUs);
+  }
+
+  /** Returns the check of the parts of the route that keep the given pressure altitudes. */
+  TerrainCheck at(Heights level) {
+    return select(each ->
+        each.isPressure()
+            && each.heights().floor() <= level.floor() + LEVEL_RANGE_FEET
+            && each.heights().ceiling() >= level.floor() - LEVEL_RANGE_FEET);
+  }
+
+  private TerrainCheck select(Predicate<Part> filter) {
+    return new TerrainCheck(parts.stream().filter(filter).toList(), datumMarginFeet);
+  }
+
+  /**
+   * Returns the highest obstruction of each leg or stay, in the order of flight. A flight that is
+   * not a sortie has at most one. Unknown terrain is no obstruction.
+   */
+  public List<Obstruction> obstructions() {
+    Map<Integer, Obstruction> byLeg = new LinkedHashMap<>();
+    for (Part each : parts) {
+      Ground ground = each.ground();
+      if (ground != null && each.isBelowTerrain()) {
+        byLeg.merge(
+            each.leg(),
+            new Obstruction(each.heights(), placeOf(each.exact()), toFeet(ground.highestMm())),
+            (one, other) -> other.groundFeet() > one.groundFeet() ? other : one);
+      }
+    }
+    return List.copyOf(byLeg.values());
+  }
+
+  private static Position placeOf(ExactVolume exact) {
+    FlightPath path = exact.path();
+    if (path != null) {
+      return path.points().getFirst().position();
+    }
+    return switch (exact.volume().footprint()) {
+      case Circle circle -> circle.centre();
+      case Outline outline -> outline.vertices().getFirst();
+    };
+  }
+
+  /**
+   * Returns whether the terrain allows a change of level to be advised. A descent must end well
+   * above all terrain, and so must a climb wherever the route has an {@linkplain #obstructions
+   * obstruction}.
+   */
+  public boolean permits(long feet) {
+    return feet <= 0 ? -feet <= descentMaxFeet : feet >= climbMinFeet;
+  }
+
+  /** Returns the greatest descent that is {@linkplain #permits permitted}. */
+  public long descentMaxFeet() {
+    return descentMaxFeet;
+  }
+
+  /**
+   * Returns whether a volume begins below the lowest ground, or below sea level if that is unknown.
+   * The legs of a sortie count only if they were entered in flight levels.
+   */
+  public boolean beginsBelowGround() {
+    return parts.stream()
+        .filter(each -> each.reference() == null || each.reference() == Reference.PRESSURE)
+        .anyMatch(each -> {
+          Ground ground = each.ground();
+          return each.floorFeet() < (ground == null ? 0 : toFeet(ground.lowestMm()));
+        });
+  }
+}

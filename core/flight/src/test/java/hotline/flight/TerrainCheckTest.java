@@ -1,0 +1,129 @@
+package hotline.flight;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Footprint;
+import hotline.airspace.Position;
+import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.EarthSurface;
+import hotline.airspace.typed.InputReader;
+import hotline.flight.SortieBuilder.Level;
+import hotline.line.terms.TermsDefaults;
+import hotline.text.BadInput;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests routes over a plain at 1,640 ft, with a summit of 11,155 ft at 8 degrees east. */
+class TerrainCheckTest {
+  private static final long MINUTE_US = 60_000_000;
+  private static final long START_US = 30_000_000 * MINUTE_US;
+  private static final long DATUM_MARGIN_FEET = 1_500;
+  private static final Circle SUMMIT = new Circle(at(8), 1_000_000);
+  private static final Circle UNKNOWN = new Circle(at(10), 1_000_000);
+
+  static final EarthSurface EARTH =
+      new EarthSurface() {
+        @Override
+        public SeaLevel seaLevel(Footprint footprint) {
+          return new SeaLevel(48_000, 49_000);
+        }
+
+        @Override
+        public Ground ground(Footprint footprint) {
+          if (footprint.intersects(UNKNOWN)) {
+            throw new BadInput("terrain.missing", "N47E010");
+          }
+          return new Ground(500_000, footprint.intersects(SUMMIT) ? 3_400_000 : 500_000, 30_000);
+        }
+      };
+
+  private static Position at(double lng) {
+    return Position.ofDegrees(47, lng);
+  }
+
+  private static SortieBuilder from(double lng) {
+    return new SortieBuilder(
+        new BandReader(new InputReader(START_US, List.of(), DATUM_MARGIN_FEET), EARTH, 100),
+        new SortieBuilder.Clauses(
+            TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
+        new SortieBuilder.Options(2_000, 0, 0, false),
+        at(lng),
+        START_US);
+  }
+
+  private static TerrainCheck check(SortieBuilder sortie) {
+    return TerrainCheck.of(FlownRoute.of(sortie.build("")), EARTH, DATUM_MARGIN_FEET);
+  }
+
+  private static TerrainCheck crossingAt(String level) {
+    return check(from(7.2).flyTo(1, at(8.8), Level.of(level), 200));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "FL090, FL090, true",
+    "FL110, FL110, true",
+    "FL120, FL120, false",
+    "FL080, FL200, true",
+    "9000 ft AMSL, 9000 ft AMSL, true",
+    "11100 ft AMSL, 11100 ft AMSL, true",
+    "11500 ft AMSL, 11500 ft AMSL, false",
+    "9000 ft AMSL, 13000 ft AMSL, true",
+    "GND, 9000 ft AMSL, true",
+    "GND, FL200, false",
+    "GND, 100 ft AGL, false",
+    "100 ft AGL, 100 ft AGL, false",
+    "500 ft AGL, 1500 ft AGL, false"
+  })
+  void legOrStayIsObstructedOnlyIfItsLevelIsBelowTheSummit(
+      String floor, String ceiling, boolean isObstructed) {
+    var level = new Level(floor, ceiling);
+    for (SortieBuilder sortie :
+        List.of(
+            from(7.2).flyTo(1, at(8.8), level, 200),
+            from(8).stay(1, 30 * MINUTE_US, 9_000_000, level))) {
+      assertThat(check(sortie).obstructions())
+          .extracting(TerrainCheck.Obstruction::groundFeet)
+          .isEqualTo(isObstructed ? List.of(11_155L) : List.of());
+    }
+  }
+
+  @Test
+  void takeOffAndLandingAreNoObstruction() {
+    SortieBuilder sortie =
+        from(7.2).ground(0, 0, null).flyTo(1, at(8.8), Level.of("FL150"), 200).ground(2, 0, null);
+    assertThat(check(sortie).obstructions()).isEmpty();
+  }
+
+  @Test
+  void changeIsPermittedOnlyIfItEndsWellAboveTheSummit() {
+    for (long feet : new long[] {7_000, 9_000, 17_000, 20_000}) {
+      TerrainCheck check = crossingAt("FL%03d".formatted(feet / 100));
+      assertThat(
+              LongStream.rangeClosed(3, 16)
+                  .map(thousands -> 1_000 * thousands)
+                  .filter(level -> level != feet && check.permits(level - feet)))
+          .containsExactly(15_000L, 16_000L);
+    }
+    assertThat(crossingAt("FL120").permits(1_000)).isTrue();
+  }
+
+  @Test
+  void terrainThatHasBeenPassedDoesNotCount() {
+    TerrainCheck ahead = crossingAt("FL090").from(START_US + 15 * MINUTE_US);
+    assertThat(ahead.obstructions()).isEmpty();
+    assertThat(ahead.permits(1_000)).isTrue();
+  }
+
+  @Test
+  void unknownTerrainIsNoObstructionButPreventsALowDescent() {
+    TerrainCheck check = check(from(9.5).flyTo(1, at(10.5), Level.of("FL090"), 200));
+    assertThat(check.obstructions()).isEmpty();
+    assertThat(check.permits(1_000)).isTrue();
+    assertThat(check.permits(-1_000)).isFalse();
+  }
+}
