@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Requests a bundle, and warns if it includes files that this party has not handed over. */
+/**
+ * Requests a bundle, and warns if it includes files that this party has not handed over, or if
+ * older releases cannot verify it.
+ */
 final class BundleDownload {
   private BundleDownload() {}
 
@@ -40,6 +43,13 @@ final class BundleDownload {
           "The bundle includes files that this party has not handed over: "
               + titles
               + ". To leave them out, export it with --handed-over-only.");
+    }
+    if (bundle.requiredRelease() != null) {
+      node.printProgress(
+          "Only Hotline "
+              + bundle.requiredRelease()
+              + " or later can verify this bundle. An older release reports that it fails, so tell"
+              + " whoever receives it.");
     }
     return bundle;
   }

@@ -263,6 +263,11 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));
     }
-    return new BundleFile(incident + ".zip", Content.of(new byte[] {'P', 'K'}));
+    return new BundleFile(incident + ".zip", Content.of(new byte[] {'P', 'K'}), null);
+  }
+
+  @Override
+  public Optional<String> releaseRequiredByTracks(String incident) {
+    return Optional.empty();
   }
 }

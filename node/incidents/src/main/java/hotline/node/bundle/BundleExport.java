@@ -2,6 +2,7 @@ package hotline.node.bundle;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.BundleFile;
 import hotline.api.view.Content;
 import hotline.line.body.Body;
 import hotline.line.body.EventTime;
@@ -36,7 +37,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -84,7 +84,7 @@ public final class BundleExport {
    *     large, or the node is busy with other exports
    * @throws IOException if the record or a sealed file cannot be read
    */
-  public Content buildArchive(
+  public BundleFile buildArchive(
       IncidentFile incidentFile,
       List<Path> storedFiles,
       CosignedCheckpoints checkpoints,
@@ -138,25 +138,26 @@ public final class BundleExport {
     for (Path each : evidenceFiles) {
       writer.addEvidence(PartStreams.measureSealedFile(each));
     }
-    return toArchive(writer, version);
+    String name = "incident-" + incidentFile.incident().id().toString().substring(0, 12) + ".zip";
+    return toArchive(name, writer, version);
   }
 
   /** Completes the bundle, and refuses one that no verifier would accept because of its size. */
-  private static Content toArchive(BundleWriter writer, @Nullable BundleVersion version)
+  private static BundleFile toArchive(String name, BundleWriter writer, @Nullable BundleVersion version)
       throws IOException {
-    SortedMap<String, BundlePart> parts;
+    BundleWriter.Finished bundle;
     try {
-      parts = writer.finish(version);
+      bundle = writer.finish(version);
     } catch (BundlePart.TooLargeException _) {
       throw tooManyBytesException();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    Content archive = Archive.of(parts, WORKING_HEAP_BYTES + writer.estimateHeapBytes());
-    if (archive.length() > Archive.ARCHIVE_BYTES_MAX || parts.size() > BundleFiles.FILES_MAX) {
+    Content archive = Archive.of(bundle.files(), WORKING_HEAP_BYTES + writer.estimateHeapBytes());
+    if (archive.length() > Archive.ARCHIVE_BYTES_MAX || bundle.files().size() > BundleFiles.FILES_MAX) {
       throw tooManyBytesException();
     }
-    return archive;
+    return new BundleFile(name, archive, bundle.version().requiredRelease());
   }
 
   private static RefusedException tooManyBytesException() {

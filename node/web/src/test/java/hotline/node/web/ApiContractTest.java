@@ -154,6 +154,7 @@ class ApiContractTest {
               "flightEvents",
               "readTrack",
               "sealedTrack",
+              "releaseRequiredByTracks",
               "loggedAlert",
               "readLineFile",
               "recentAlarms",

@@ -209,6 +209,12 @@ public interface NodeQueries {
     BundleFile exportIncident(String incident, @Nullable Integer version, boolean handedOverOnly)
         throws IOException;
 
+    /**
+     * Returns the oldest release that can verify an incident's bundle, if its tracks exclude older
+     * ones. It exports nothing. Only the node's own pages use this method.
+     */
+    Optional<String> releaseRequiredByTracks(String incident);
+
     /** Exports an incident as a bundle with all its stored files. */
     default BundleFile exportIncident(String incident, @Nullable Integer version)
         throws IOException {

@@ -32,7 +32,7 @@ final class BundleTracks {
               + file.sealingEntry().index();
       List<String> points;
       if (bundle.index().version().compareTo(BundleVersion.THREE) < 0) {
-        points = pointsBeforeVersion3(file);
+        points = pointsBeforeVersion3(file.content(), file.evidence().sort());
       } else {
         EvidenceTrack track = read(file.content());
         points = pointsOf(track);
@@ -47,19 +47,19 @@ final class BundleTracks {
 
   /** Returns whether versions 1 and 2 would omit a track, or draw one that is not in its file. */
   static boolean needVersion3(CheckedBundle bundle) {
-    return bundle.sealed().stream().anyMatch(BundleTracks::needsVersion3);
+    return bundle.sealed().stream().anyMatch(each -> needsVersion3(each.content(), each.evidence().sort()));
   }
 
-  private static boolean needsVersion3(EvidenceFile file) {
-    EvidenceTrack track = read(file.content());
+  static boolean needsVersion3(BundlePart file, IncidentBody.Sort sort) {
+    EvidenceTrack track = read(file);
     List<String> current = pointsOf(track);
-    List<String> older = pointsBeforeVersion3(file);
+    List<String> older = pointsBeforeVersion3(file, sort);
     if (current.isEmpty()) {
       // Bundle versions 1 and 2 need no times and accept a file of any size, so they may correctly
       // draw a file that the current reader refuses.
       return !older.isEmpty()
           && (track.form() == EvidenceTrack.Form.SEVERAL_TRACKS
-              || !hasOlderColumnOrder(file.content()));
+              || !hasOlderColumnOrder(file));
     }
     return current.size() != older.size()
         || IntStream.range(0, current.size())
@@ -79,10 +79,10 @@ final class BundleTracks {
         .toList();
   }
 
-  private static List<String> pointsBeforeVersion3(EvidenceFile file) {
+  private static List<String> pointsBeforeVersion3(BundlePart file, IncidentBody.Sort sort) {
     List<String> points =
-        file.evidence().sort() == IncidentBody.Sort.TRACK
-            ? EvidenceTrackConverter.parseTrackPoints(file.content().source())
+        sort == IncidentBody.Sort.TRACK
+            ? EvidenceTrackConverter.parseTrackPoints(file.source())
             : List.of();
     return points.size() > 1 ? points : List.of();
   }

@@ -2,6 +2,7 @@ package hotline.line.evidence.bundle;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The versions of the bundle format. They differ only in the first line of the index file and in
@@ -12,24 +13,31 @@ public enum BundleVersion {
    * In this version, the generated reports show text exactly as it was signed. Every release of
    * Hotline can verify it.
    */
-  ONE(1),
+  ONE(1, null),
 
   /**
    * In this version, the generated reports show invisible characters as their code points, and
    * label a message that lifts a STOP or DISTRESS as such.
    */
-  TWO(2),
+  TWO(2, "0.3.0"),
 
   /**
    * This version has the reports of version 2, and reads tracks as the page of an incident does.
    * The earlier versions ignore a table's headings.
    */
-  THREE(3);
+  THREE(3, "0.9.0");
 
   private final int number;
+  private final @Nullable String requiredRelease;
 
-  BundleVersion(int number) {
+  BundleVersion(int number, @Nullable String requiredRelease) {
     this.number = number;
+    this.requiredRelease = requiredRelease;
+  }
+
+  /** Returns the oldest release that can verify this version, or null if every release can. */
+  public @Nullable String requiredRelease() {
+    return requiredRelease;
   }
 
   /** Returns the version with this number, if this program knows it. */

@@ -1,5 +1,6 @@
 package hotline.line.evidence.bundle;
 
+import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.BundleCheck.InvalidBundleException;
 import hotline.line.party.Genesis;
 import hotline.record.statement.StatementId;
@@ -77,15 +78,23 @@ public final class BundleWriter {
     return heapBytes;
   }
 
+  /** A complete bundle: its version, and all its files by name. */
+  public record Finished(BundleVersion version, SortedMap<String, BundlePart> files) {}
+
+  /** Returns whether an evidence file makes {@link #finish} select version 3. */
+  public static boolean needsVersion3(BundlePart file, IncidentBody.Sort sort) {
+    return BundleTracks.needsVersion3(file, sort);
+  }
+
   /**
-   * Returns all files of the bundle, by name.
+   * Completes the bundle.
    *
    * @param version null selects the oldest version that shows the tracks correctly and has no
    *     hidden characters, so that as many releases as possible can check the bundle
    * @throws BundlePart.TooLargeException if a derived file is too large
    * @throws IllegalArgumentException if the entries do not form a bundle
    */
-  public SortedMap<String, BundlePart> finish(@Nullable BundleVersion version) {
+  public Finished finish(@Nullable BundleVersion version) {
     BundleVersion selected = version == null ? BundleVersion.ONE : version;
     CheckedBundle bundle;
     try {
@@ -103,7 +112,7 @@ public final class BundleWriter {
       return finish(BundleVersion.TWO);
     }
     all.put(BundleFiles.INDEX_FILE_NAME, BundlePart.of(indexOf(selected, all).encode()));
-    return all;
+    return new Finished(selected, all);
   }
 
   private BundleIndex indexOf(BundleVersion version, SortedMap<String, BundlePart> files) {

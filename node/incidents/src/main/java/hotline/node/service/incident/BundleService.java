@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.NodeQueries;
 import hotline.api.view.BundleFile;
+import hotline.line.body.IncidentBody;
 import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.evidence.bundle.BundleVersion;
@@ -22,6 +23,7 @@ import hotline.record.proof.Policy;
 import hotline.record.tiles.LogStore;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,6 +45,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
   private final ReferenceResolver referenceResolver;
   private final BundleExport bundleExport;
   private final SealedFiles sealedFiles;
+  private final BundleForecast forecast = new BundleForecast();
 
   public BundleService(
       ViewContext context,
@@ -69,10 +72,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
                 .orElseThrow(() ->
                     new RefusedException(
                         RefusalCodes.NOT_UNDERSTOOD, Sentence.of("reply.bundle-version")));
-    Optional<IncidentFile> file =
-        referenceResolver
-            .resolveIncident(incidentIdOrReference)
-            .flatMap(id -> context.read(state -> state.incidents().incidentFile(id)));
+    Optional<IncidentFile> file = findFile(incidentIdOrReference);
     Optional<Terms> terms = context.terms();
     if (file.isEmpty() || terms.isEmpty()) {
       throw new RefusedException(
@@ -84,21 +84,39 @@ public final class BundleService implements NodeQueries.BundleExporter {
       context.requireFullNodes();
       throw new RefusedException(RefusalCodes.NOT_CONFIRMED, RECORD_UNCONFIRMED_MESSAGE);
     }
-    return new BundleFile(
-        "incident-" + file.get().incident().id().toString().substring(0, 12) + ".zip",
-        bundleExport.buildArchive(
-            file.get(),
-            storedFilesOf(file.get(), handedOverOnly),
-            new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()),
-            format));
+    return bundleExport.buildArchive(
+        file.get(),
+        List.copyOf(storedFilesOf(file.get(), handedOverOnly).keySet()),
+        new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()),
+        format);
+  }
+
+  @Override
+  public Optional<String> releaseRequiredByTracks(String incident) {
+    try {
+      Optional<IncidentFile> file = findFile(incident);
+      return file.isPresent()
+              && storedFilesOf(file.get(), false).entrySet().stream()
+                  .anyMatch(each -> forecast.needsVersion3(each.getKey(), each.getValue()))
+          ? Optional.ofNullable(BundleVersion.THREE.requiredRelease())
+          : Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot list the sealed files", e);
+    }
+  }
+
+  private Optional<IncidentFile> findFile(String incidentIdOrReference) {
+    return referenceResolver
+        .resolveIncident(incidentIdOrReference)
+        .flatMap(id -> context.read(state -> state.incidents().incidentFile(id)));
   }
 
   /**
-   * Returns the stored files of an incident. Every digest is public, so another party could seal
+   * Returns the stored files of an incident, each with the sort of its first seal. Every digest is public, so another party could seal
    * the digest of one of this party's files. Such a seal must not cause the file to be included in
    * a bundle.
    */
-  private List<Path> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
+  private Map<Path, IncidentBody.Sort> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
     Set<Hash> withheld = new HashSet<>();
     if (handedOverOnly) {
       WithheldEvidence.listFor(context, file, sealedFiles)
@@ -109,16 +127,19 @@ public final class BundleService implements NodeQueries.BundleExporter {
       Seals.sealOf(each)
           .ifPresent(seal -> firstSealers.putIfAbsent(seal.digest(), each.said().party()));
     }
-    return file.exhibits().stream()
-        .flatMap(each ->
-            Seals.sealOf(each)
-                .filter(seal -> !withheld.contains(seal.digest()))
-                .filter(seal ->
-                    each.said().party().equals(context.party())
-                        || each.said().party().equals(firstSealers.get(seal.digest())))
-                .flatMap(seal -> sealedFiles.findEvenIfDamaged(seal.digest()))
-                .stream())
-        .toList();
+    Map<Path, IncidentBody.Sort> files = new HashMap<>();
+    for (Exhibit each : file.exhibits()) {
+      Seals.sealOf(each)
+          .filter(seal -> !withheld.contains(seal.digest()))
+          .filter(seal ->
+              each.said().party().equals(context.party())
+                  || each.said().party().equals(firstSealers.get(seal.digest())))
+          .ifPresent(seal ->
+              sealedFiles
+                  .findEvenIfDamaged(seal.digest())
+                  .ifPresent(path -> files.putIfAbsent(path, seal.sort())));
+    }
+    return files;
   }
 
   /**

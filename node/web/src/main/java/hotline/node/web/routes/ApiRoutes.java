@@ -153,8 +153,12 @@ public final class ApiRoutes {
     try {
       BundleFile bundle = line.bundles().exportIncident(incidentId, version, handedOverOnly);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
-      return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
+      WebResponse response = WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
           .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
+      String release = bundle.requiredRelease();
+      return release == null
+          ? response
+          : response.withHeader(BundleFile.REQUIRED_RELEASE_HEADER, release);
     } catch (IOException e) {
       throw Problem.newException(
           503, RefusalCodes.DISK, "The record cannot be read: " + e.getMessage());
