@@ -182,21 +182,29 @@ final class ResponseComparison {
       }
     } else if (recorded.getNodeType() != current.getNodeType()) {
       addDifference(jsonPath, recorded, current);
+    } else if (jsonPath.endsWith("/answer/id") && recorded.isNumber()) {
+      // The answers of take-off checks are numbered from the time at which the node started.
+      requirePaired("answer ", jsonPath, recorded, current);
     } else if (jsonPath.endsWith("/label/name") && recorded.isString()) {
       // A keep-out's short name is derived from its random id.
-      String key = "keep-out " + recorded.asString();
-      String paired =
-          Objects.requireNonNullElseGet(
-              currentByRecordedValue.get(key),
-              () -> candidatePairs.computeIfAbsent(key, _ -> current.asString()));
-      if (!paired.equals(current.asString())) {
-        addDifference(jsonPath, recorded, current);
-      }
+      requirePaired("keep-out ", jsonPath, recorded, current);
     } else if (recorded.isObject()) {
       recorded.forEachEntry(
           (name, value) -> compare(jsonPath + "/" + name, name, value, current.path(name)));
     } else if (!TYPE_ONLY_MEMBERS.contains(member)) {
       compareValues(jsonPath, member, recorded, current);
+    }
+  }
+
+  /** Pairs a recorded value of some kind with the current one, which must match from then on. */
+  private void requirePaired(String kind, String jsonPath, JsonNode recorded, JsonNode current) {
+    String key = kind + recorded.asString();
+    String paired =
+        Objects.requireNonNullElseGet(
+            currentByRecordedValue.get(key),
+            () -> candidatePairs.computeIfAbsent(key, _ -> current.asString()));
+    if (!paired.equals(current.asString())) {
+      addDifference(jsonPath, recorded, current);
     }
   }
 

@@ -81,10 +81,10 @@ final class SortieLine {
     // The stored legs can be moved, and the broad sortie still has a private route.
     JsonNode before = awaitFlight(site, "RECEIVER");
     String entity = before.get("entity").asString();
-    site.run("south", "notice reschedule --seconds 14400 " + entity);
+    site.run("south", "notice retime " + entity + " 20");
     JsonNode after =
         site.await("south", "notice show " + entity, each -> each.get("version").asInt() == 2);
-    assertThat(startOfRoute(after)).isEqualTo(startOfRoute(before).plusSeconds(14_400));
+    assertThat(startOfRoute(after)).isEqualTo(startOfRoute(before).plusSeconds(1_200));
     assertHasLegs(site, "RECEIVER", "25 min");
     EveryFeatureCheck.assertLineContinues(site);
   }
