@@ -143,7 +143,10 @@ public final class RequestClient {
             .firstValue("Content-Disposition")
             .map(each -> List.of(each.split("\"", -1)))
             .orElse(List.of());
-    return new BundleFile(parts.size() == 3 ? parts.get(1) : "incident.zip", response.content(), response.headers().firstValue(BundleFile.REQUIRED_RELEASE_HEADER).orElse(null));
+    return new BundleFile(
+        parts.size() == 3 ? parts.get(1) : "incident.zip",
+        response.content(),
+        response.headers().firstValue(BundleFile.REQUIRED_RELEASE_HEADER).orElse(null));
   }
 
   /** Downloads the audio of a call. The node identifies the listener by the token. */

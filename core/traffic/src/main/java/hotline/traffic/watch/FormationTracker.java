@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  * <p>This class is not thread-safe.
  */
 final class FormationTracker {
-  private static final double SLOW_CLOSURE_MAX_MPS = 50 / AircraftLimits.KNOTS_PER_MPS;
+  private static final double SLOW_CLOSURE_MAX_MPS = MemberClosures.SLOW_MAX_MPS;
 
   /**
    * Members close fast vertically from 3,000 ft/min, unless they are so near that one merely
@@ -104,6 +104,7 @@ final class FormationTracker {
   }
 
   private final Map<TrackIdPair, Link> links = new HashMap<>();
+  private final MemberClosures memberClosures = new MemberClosures();
   private Map<String, Set<Integer>> flightsByMember = Map.of();
   private Formations remembered = Formations.NONE;
 
@@ -178,6 +179,7 @@ final class FormationTracker {
   /** Ends an update, and returns the groups among the aircraft that it has compared. */
   Formations endUpdate(long nowUs) {
     links.values().removeIf(each -> Math.abs(nowUs - each.comparedUs) > RETENTION_US);
+    memberClosures.expire(nowUs);
     remembered = groupsOf(Link::joinsGroups);
     links.forEach((pair, link) -> {
       if (remembered.areTogether(pair.first(), pair.second())) {
@@ -223,14 +225,15 @@ final class FormationTracker {
   }
 
   /** Returns whether two readings raise no alert, because their aircraft fly together. */
-  boolean isSilent(Reading one, Reading other, boolean involvesOwn, long datumMarginFt) {
+  boolean isSilent(
+      Reading one, Reading other, boolean involvesOwn, long datumMarginFt, long nowUs) {
     if (links.isEmpty() && flightsByMember.isEmpty()) {
       return false;
     }
     TrackIdPair pair = TrackIdPair.of(one.track().mainId(), other.track().mainId());
     if (areMembers(pair)) {
       RelativeMotion motion = motionOf(one, other, datumMarginFt);
-      return closureMps(motion) < SLOW_CLOSURE_MAX_MPS
+      return !memberClosures.isFast(pair, one, other, closureMps(motion), nowUs)
           && (motion.vertical(0) < STACK_HEIGHT_FT
               || motion.vertical(0) - motion.vertical(1) < SLOW_CLOSURE_MAX_FPS);
     }

@@ -365,7 +365,7 @@ public final class LiveWatch {
                     other.shown().toAircraftState(other.track().id())))) {
           boolean isOneOwn = readings.isOwn(pair[0]);
           boolean isOtherOwn = readings.isOwn(pair[1]);
-          if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt)) {
+          if (formationTracker.isSilent(one, other, isOneOwn || isOtherOwn, datumMarginFt, nowUs)) {
             closeIfPast(TrackIdPair.of(one.track().mainId(), other.track().mainId()));
           } else if (!one.isSamePointAs(other, isOneOwn || isOtherOwn)) {
             checkPair(one, other, isOneOwn, isOtherOwn, nowUs);

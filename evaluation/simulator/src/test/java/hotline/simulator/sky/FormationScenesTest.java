@@ -2,16 +2,20 @@ package hotline.simulator.sky;
 
 import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
+import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
 
 import hotline.testkit.GateTest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Scenes in which our formations land, park, depart and join, before both the main watch and the
@@ -20,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @GateTest
 class FormationScenesTest extends TwoPartyScenes {
   private static final int TOUCHDOWN_S = 40;
+  private static final int TANKERS = 10;
 
   @BeforeEach
   void countTheBackstopsSoundsToo() {
@@ -159,6 +164,60 @@ class FormationScenesTest extends TwoPartyScenes {
     receiver.at(110).heightTo(11_950, 1_000).at(174).speedTo(knots);
     scene.north.launches(tanker, receiver);
     soundsAtMost(0, 200);
+  }
+
+  /** Which feeds show the aircraft after ADS-B has identified them. */
+  enum Cover {
+    ONE_RADAR(RADAR),
+    ADSB_AND_RADAR(ADSB, RADAR),
+    ADSB_AND_TWO_RADARS(ADSB, RADAR, SECOND_RADAR);
+
+    private final Set<SceneFeed> feeds;
+
+    Cover(SceneFeed... feeds) {
+      this.feeds = Set.of(feeds);
+    }
+  }
+
+  /**
+   * Launches tankers that are 10 NM apart, so that each has other radar errors, and returns their
+   * receivers. Each receiver climbs late from 1,000 ft below, and reaches its tanker at 126 s.
+   */
+  private List<SceneAircraft> launchReceivers(Cover cover, int overtakeKnots) {
+    SceneFeed[] feeds = cover.feeds.toArray(SceneFeed[]::new);
+    List<SceneAircraft> receivers = new ArrayList<>();
+    for (int i = 0; i < TANKERS; i++) {
+      var tanker = scene.aircraft("SHELL" + i, 10 * i - 45, 0).flies(0, 280, 25_000);
+      var receiver =
+          scene
+              .aircraft("VIPER" + i, 10 * i - 45, -overtakeKnots * 126 / 3_600.0)
+              .flies(0, 280 + overtakeKnots, 24_000);
+      tanker.hasNoiseSeed(7_919L * i + 1).seenBy(ADSB, RADAR).at(20).seenBy(feeds);
+      receiver.hasNoiseSeed(104_729L * i + 5).seenBy(ADSB, RADAR).at(20).seenBy(feeds);
+      receivers.add(receiver.at(70).heightTo(24_950, 2_000));
+      scene.north.launches(SceneArea.circle(80), tanker, receiver);
+    }
+    return receivers;
+  }
+
+  /** Single scans of a radar show these joins at more than 50 kt. */
+  @ParameterizedTest
+  @EnumSource
+  void radarScatterDoesNotSoundInAJoinFromBelow(Cover cover) {
+    launchReceivers(cover, 40).forEach(each -> each.at(120).speedTo(280));
+    soundsAtMost(0, 140);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void receiverThatOverrunsItsTankerSoundsDespiteRadarScatter(Cover cover) {
+    var _ = launchReceivers(cover, 65);
+    for (int i = 0; i < TANKERS; i++) {
+      String pair = " (SHELL%1$d.*VIPER%1$d|VIPER%1$d.*SHELL%1$d)".formatted(i);
+      mustSound(1, 101, "(SEPARATION_LOSS|BACKSTOP)" + pair);
+      // The main watch must find it too, at the latest one scan later.
+      mustSound(1, 105, "SEPARATION_LOSS" + pair);
+    }
   }
 
   @ParameterizedTest

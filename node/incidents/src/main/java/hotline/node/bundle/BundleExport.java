@@ -143,8 +143,8 @@ public final class BundleExport {
   }
 
   /** Completes the bundle, and refuses one that no verifier would accept because of its size. */
-  private static BundleFile toArchive(String name, BundleWriter writer, @Nullable BundleVersion version)
-      throws IOException {
+  private static BundleFile toArchive(
+      String name, BundleWriter writer, @Nullable BundleVersion version) throws IOException {
     BundleWriter.Finished bundle;
     try {
       bundle = writer.finish(version);
@@ -154,7 +154,8 @@ public final class BundleExport {
       throw e.getCause();
     }
     Content archive = Archive.of(bundle.files(), WORKING_HEAP_BYTES + writer.estimateHeapBytes());
-    if (archive.length() > Archive.ARCHIVE_BYTES_MAX || bundle.files().size() > BundleFiles.FILES_MAX) {
+    if (archive.length() > Archive.ARCHIVE_BYTES_MAX
+        || bundle.files().size() > BundleFiles.FILES_MAX) {
       throw tooManyBytesException();
     }
     return new BundleFile(name, archive, bundle.version().requiredRelease());

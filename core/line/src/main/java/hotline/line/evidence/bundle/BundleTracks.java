@@ -47,7 +47,8 @@ final class BundleTracks {
 
   /** Returns whether versions 1 and 2 would omit a track, or draw one that is not in its file. */
   static boolean needVersion3(CheckedBundle bundle) {
-    return bundle.sealed().stream().anyMatch(each -> needsVersion3(each.content(), each.evidence().sort()));
+    return bundle.sealed().stream()
+        .anyMatch(each -> needsVersion3(each.content(), each.evidence().sort()));
   }
 
   static boolean needsVersion3(BundlePart file, IncidentBody.Sort sort) {
@@ -58,8 +59,7 @@ final class BundleTracks {
       // Bundle versions 1 and 2 need no times and accept a file of any size, so they may correctly
       // draw a file that the current reader refuses.
       return !older.isEmpty()
-          && (track.form() == EvidenceTrack.Form.SEVERAL_TRACKS
-              || !hasOlderColumnOrder(file));
+          && (track.form() == EvidenceTrack.Form.SEVERAL_TRACKS || !hasOlderColumnOrder(file));
     }
     return current.size() != older.size()
         || IntStream.range(0, current.size())

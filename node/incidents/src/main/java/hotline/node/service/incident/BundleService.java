@@ -112,11 +112,12 @@ public final class BundleService implements NodeQueries.BundleExporter {
   }
 
   /**
-   * Returns the stored files of an incident, each with the sort of its first seal. Every digest is public, so another party could seal
-   * the digest of one of this party's files. Such a seal must not cause the file to be included in
-   * a bundle.
+   * Returns the stored files of an incident, each with the sort of its first seal. Every digest is
+   * public, so another party could seal the digest of one of this party's files. Such a seal must
+   * not cause the file to be included in a bundle.
    */
-  private Map<Path, IncidentBody.Sort> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
+  private Map<Path, IncidentBody.Sort> storedFilesOf(IncidentFile file, boolean handedOverOnly)
+      throws IOException {
     Set<Hash> withheld = new HashSet<>();
     if (handedOverOnly) {
       WithheldEvidence.listFor(context, file, sealedFiles)

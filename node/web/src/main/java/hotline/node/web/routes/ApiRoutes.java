@@ -153,8 +153,9 @@ public final class ApiRoutes {
     try {
       BundleFile bundle = line.bundles().exportIncident(incidentId, version, handedOverOnly);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
-      WebResponse response = WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
-          .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
+      WebResponse response =
+          WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
+              .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
       String release = bundle.requiredRelease();
       return release == null
           ? response
