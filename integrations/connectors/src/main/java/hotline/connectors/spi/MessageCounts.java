@@ -67,10 +67,16 @@ public final class MessageCounts {
     synchronized (this) {
       long hour = currentEpochHour();
       int messages = count(counter, 1) + 1;
-      counts.removeIf(each ->
-          !isWithin(each, hour, HOURS_RETAINED)
-              || (each.counter().equals(counter) && each.epochHour() == hour));
+      counts.removeIf(each -> each.counter().equals(counter) && each.epochHour() == hour);
       counts.add(new HourlyCount(counter, hour, messages));
+      // Old hours are removed by their number, so that a wrong clock cannot reset a budget.
+      List<Long> hours =
+          counts.reversed().stream()
+              .map(HourlyCount::epochHour)
+              .distinct()
+              .limit(2L * HOURS_RETAINED)
+              .toList();
+      counts.removeIf(each -> !hours.contains(each.epochHour()));
     }
     if (writeScheduled.compareAndSet(false, true)) {
       writeExecutor.execute(this::write);

@@ -1,5 +1,6 @@
 package hotline.node.own;
 
+import hotline.airspace.TimeInterval;
 import hotline.flight.GridBlocks;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -7,11 +8,14 @@ import hotline.line.commitment.ExactVolume;
 import hotline.node.details.DeclaredVolumeStore;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 
 /**
  * Deletes the routes of broad flights that ended long ago. The blocks stay, because they prove the
@@ -28,6 +32,9 @@ public final class RouteRetention {
 
   /** The number of flights that are examined in one transaction. */
   private static final int BATCH_SIZE = 100;
+
+  /** How long a flight that is still needed is spared before it is examined again. */
+  private static final long SPARED_US = TimeUnit.MINUTES.toMicros(30);
 
   private static final String CANDIDATES_SQL =
       "SELECT DISTINCT entity, end_us FROM (SELECT entity FROM private_route"
@@ -54,10 +61,11 @@ public final class RouteRetention {
   /**
    * Deletes some of the routes whose flights ended more than {@code retentionUs} ago.
    *
-   * @param isInUse whether a flight may still be flown, however old its times are
+   * @param isNeeded whether a flight must be spared, given the time span of its versions
    * @return whether there is nothing more to do at present
    */
-  public boolean deleteSome(long nowUs, long retentionUs, Predicate<EntityId> isInUse)
+  public boolean deleteSome(
+      long nowUs, long retentionUs, BiPredicate<EntityId, TimeInterval> isNeeded)
       throws IOException {
     long cutoffUs = nowUs - retentionUs;
     List<Candidate> candidates =
@@ -80,8 +88,10 @@ public final class RouteRetention {
 
     Map<EntityId, Long> endsUs = new HashMap<>();
     for (Candidate each : candidates) {
-      long endUs = findEndUs(each.flight()).orElse(each.notedEndUs().orElse(nowUs));
-      endsUs.put(each.flight(), isInUse.test(each.flight()) ? Math.max(endUs, nowUs) : endUs);
+      long notedUs = each.notedEndUs().orElse(nowUs);
+      TimeInterval span = findSpan(each.flight()).orElse(new TimeInterval(notedUs - 1, notedUs));
+      boolean isSpared = span.endUs() < cutoffUs && isNeeded.test(each.flight(), span);
+      endsUs.put(each.flight(), isSpared ? cutoffUs + SPARED_US : span.endUs());
     }
     database.inTransaction(() -> {
       for (Map.Entry<EntityId, Long> each : endsUs.entrySet()) {
@@ -100,19 +110,16 @@ public final class RouteRetention {
     return false;
   }
 
-  /** Returns the latest end of any version of a flight, or empty if none has its volumes. */
-  private OptionalLong findEndUs(EntityId flight) throws IOException {
-    OptionalLong endUs = OptionalLong.empty();
+  /** Returns the time span of all versions of a flight, or empty if none has its volumes. */
+  private Optional<TimeInterval> findSpan(EntityId flight) throws IOException {
+    List<ExactVolume> volumes = new ArrayList<>();
     for (long version :
         database.read(
             "SELECT DISTINCT version FROM own_volume WHERE entity = ?",
             row -> row.getLong(1),
             (Object) flight.bytes())) {
-      List<ExactVolume> volumes = declaredVolumes.findUnverified(new NoticeRef(flight, version));
-      if (!volumes.isEmpty()) {
-        endUs = OptionalLong.of(Math.max(endUs.orElse(0), GridBlocks.spanOf(volumes).endUs()));
-      }
+      volumes.addAll(declaredVolumes.findUnverified(new NoticeRef(flight, version)));
     }
-    return endUs;
+    return volumes.isEmpty() ? Optional.empty() : Optional.of(GridBlocks.spanOf(volumes));
   }
 }

@@ -8,6 +8,7 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.facts.Confirmations;
 import hotline.node.outbox.Outbox;
 import hotline.node.peer.PeerDirectory;
@@ -84,6 +85,7 @@ public final class DirectExchange implements Closeable {
       Submitter submitter,
       PeerTransport transport,
       InstantSource clock,
+      SettledClock settledClock,
       Threads threads,
       Warnings warnings,
       Runnable changed) {}
@@ -354,7 +356,9 @@ public final class DirectExchange implements Closeable {
       }
       case RecordingStatusResolver.Waiting _ -> {
         Instant expires = direct.at().plus(RecordingStatusResolver.OFFICER_ATTENTION_PERIOD);
-        if (own && expires.isBefore(dependencies.clock().instant()) && hasLeftOutbox(direct)) {
+        if (own
+            && expires.isBefore(dependencies.settledClock().instant())
+            && hasLeftOutbox(direct)) {
           store.remove(direct.id());
         }
       }

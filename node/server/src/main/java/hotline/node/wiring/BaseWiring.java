@@ -3,6 +3,7 @@ package hotline.node.wiring;
 import hotline.line.party.Genesis;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
@@ -26,6 +27,7 @@ import hotline.node.urgent.UrgentLane;
 record BaseWiring(
     NodeConfig config,
     Environment environment,
+    SettledClock settledClock,
     ChangeCounter changes,
     Warnings warnings,
     PeerClocks peerClocks,
@@ -56,6 +58,7 @@ record BaseWiring(
     return new BaseWiring(
         newConfig,
         environment,
+        settledClock,
         changes,
         warnings,
         peerClocks,

@@ -14,6 +14,7 @@ import hotline.node.base.EntryCounts;
 import hotline.node.base.Heartbeats;
 import hotline.node.base.Loop;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.config.NodeConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
@@ -171,6 +172,8 @@ final class NodeWiring implements Closeable {
           new Keyring(genesis, config.hostParty(), parties, placeholder)
               .withoutRecord(SettingsReloader.loadSavedKeys(config));
       config.requireProfileFits(keyring.parties());
+      var settledClock =
+          resources.register(new SettledClock(data, environment.clock(), environment.threads()));
       PeerClocks peerClocks = new PeerClocks(environment.clock(), warnings);
       accessWithoutRecord =
           new UrgentWiring.RecordAccess(
@@ -183,28 +186,22 @@ final class NodeWiring implements Closeable {
                   environment.threads()::nanoTime));
       this.urgentWiring =
           new UrgentWiring(
-              peerClocks, changes, warnings, environment.threads(), ledger, accessWithoutRecord);
+              peerClocks,
+              settledClock,
+              changes,
+              warnings,
+              environment.threads(),
+              ledger,
+              accessWithoutRecord);
       UrgentLane urgent =
           resources.register(
-              UrgentLane.open(
-                  data.resolve("urgent"),
-                  new UrgentLane.Identity(
-                      genesis.lineId(),
-                      config.party(),
-                      config.node(),
-                      config.mode(),
-                      keys.node(),
-                      config.peers().keySet()),
-                  this.urgentWiring,
-                  environment.clock(),
-                  environment.random(),
-                  transport,
-                  this.urgentWiring));
+              urgentWiring.openLane(config, genesis.lineId(), keys.node(), environment, transport));
       peerClocks.setFurtherBehindListener(urgent::onPeerClockFurtherBehind);
       baseWiring =
           new BaseWiring(
               config,
               environment,
+              settledClock,
               changes,
               warnings,
               peerClocks,
@@ -233,8 +230,10 @@ final class NodeWiring implements Closeable {
                   "open the record", WarningKind.URGENT_ONLY.code(), this::reopenRecordIfNeeded);
 
       urgentOnlyService = createUrgentOnlyService();
-      ledgerWriter = new LedgerWriter(this::currentServiceContext);
-      calls = new CallService(this::currentServiceContext, this::api, transport, keys.node());
+      ledgerWriter = new LedgerWriter(this::currentServiceContext, settledClock);
+      calls =
+          new CallService(
+              this::currentServiceContext, this::api, settledClock, transport, keys.node());
       urgentWiring.setStatementListener(calls::onUrgentStatement);
       urgentWiring.setFullNodeTest(party -> baseWiring.config().runsFullNode(party));
       api =
@@ -355,6 +354,7 @@ final class NodeWiring implements Closeable {
     recordOpenRetryDelay = tryOpenRecordAndGetNextDelay();
     calls.switchboard().start();
     ledgerWriter.start();
+    baseWiring.settledClock().start();
     recordOpenLoop.start();
     // Without ports, the folder is only being read, and nothing may be sent on its behalf.
     if (baseWiring.environment().opensPorts()) {

@@ -103,7 +103,8 @@ final class ServiceWiring implements Closeable {
                       new DisclosureSecret(baseWiring.keys().disclosureSecret()))));
       storeUpkeep =
           resources.register(
-              new PrivateStoreUpkeep(context, context.threads(), context.changes(), store));
+              new PrivateStoreUpkeep(
+                  context, baseWiring.settledClock(), context.threads(), context.changes(), store));
       detailExchange =
           new DetailExchange(
               data,
@@ -126,6 +127,7 @@ final class ServiceWiring implements Closeable {
           resources.register(
               new NoticeFollowUp(
                   context,
+                  baseWiring.settledClock(),
                   context.threads(),
                   context.changes(),
                   context.warnings(),
@@ -167,7 +169,11 @@ final class ServiceWiring implements Closeable {
       trafficRecorder =
           resources.register(
               new TrafficRecorder(
-                  context, context.threads(), context.warnings(), environment.databaseOpener()));
+                  context,
+                  baseWiring.settledClock(),
+                  context.threads(),
+                  context.warnings(),
+                  environment.databaseOpener()));
       evidenceTransfers =
           resources.register(
               new EvidenceTransfers(context, detailExchange, baseWiring.transport()));
@@ -214,6 +220,7 @@ final class ServiceWiring implements Closeable {
                 recordWiring.submitter(),
                 baseWiring.transport(),
                 context.clock(),
+                baseWiring.settledClock(),
                 context.threads(),
                 baseWiring.warnings(),
                 baseWiring.changes()::increment));

@@ -5,20 +5,26 @@ import hotline.line.body.MessageBody;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
+import hotline.node.config.NodeConfig;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.peer.PeerRole;
+import hotline.node.peer.PeerTransport;
 import hotline.node.peer.Submitter;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.signature.PublicKey;
+import hotline.record.signature.Signer;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Lane;
+import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -27,6 +33,7 @@ import java.util.function.Predicate;
 final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
 
   private final PeerClocks peerClocks;
+  private final SettledClock settledClock;
   private final ChangeCounter changeCounter;
   private final Warnings warnings;
   private final Threads threads;
@@ -52,6 +59,7 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
 
   UrgentWiring(
       PeerClocks peerClocks,
+      SettledClock settledClock,
       ChangeCounter changeCounter,
       Warnings warnings,
       Threads threads,
@@ -59,11 +67,31 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
       RecordAccess recordAccess) {
 
     this.peerClocks = peerClocks;
+    this.settledClock = settledClock;
     this.changeCounter = changeCounter;
     this.warnings = warnings;
     this.threads = threads;
     this.ledger = ledger;
     this.recordAccess = recordAccess;
+  }
+
+  /** Opens the urgent lane that uses this wiring, without starting it. */
+  UrgentLane openLane(
+      NodeConfig config,
+      LineId line,
+      Signer nodeKey,
+      Environment environment,
+      PeerTransport transport)
+      throws IOException {
+    return UrgentLane.open(
+        config.data().resolve("urgent"),
+        new UrgentLane.Identity(
+            line, config.party(), config.node(), config.mode(), nodeKey, config.peers().keySet()),
+        this,
+        environment.clock(),
+        environment.random(),
+        transport,
+        this);
   }
 
   /** Switches the urgent lane to the given record and keys. */
@@ -176,6 +204,11 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   @Override
   public void onLaneStateChanged() {
     changeCounter.increment();
+  }
+
+  @Override
+  public Instant settledTime() {
+    return settledClock.instant();
   }
 
   @Override

@@ -65,6 +65,7 @@ final class WatchWiring implements Closeable {
             config,
             base.terrain(),
             clock,
+            base.settledClock(),
             threads,
             base.changes(),
             base.warnings(),
@@ -74,7 +75,14 @@ final class WatchWiring implements Closeable {
     dangers =
         resources.register(
             new DangerRecorder(
-                config.data(), opener, clock, threads, base.warnings(), traffic, todo));
+                config.data(),
+                opener,
+                clock,
+                base.settledClock(),
+                threads,
+                base.warnings(),
+                traffic,
+                todo));
     todo.setDangerStorage(dangers::storeNow);
     proximity = resources.register(new ProximityMonitor(context, traffic, opener));
     resources.register(traffic);

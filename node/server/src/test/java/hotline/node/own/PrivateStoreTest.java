@@ -261,7 +261,7 @@ class PrivateStoreTest {
   private void expireAt(long nowUs, boolean isInUse) throws IOException {
     boolean isDone = false;
     while (!isDone) {
-      isDone = store.routeRetention().deleteSome(nowUs, DAY_US, _ -> isInUse);
+      isDone = store.routeRetention().deleteSome(nowUs, DAY_US, (_, _) -> isInUse);
     }
   }
 

@@ -35,6 +35,7 @@ import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.keys.SecretFiles;
 import hotline.node.order.DirectSequencer;
 import hotline.node.order.RatisSequencer;
 import hotline.node.order.Sequencer;
@@ -56,6 +57,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -272,6 +274,13 @@ public final class TwoNodes implements AutoCloseable {
   /** Wraps South's endpoints, so that a test can change what callers of South receive. */
   public void interceptSouth(UnaryOperator<PeerEndpoints> interceptor) {
     endpointInterceptorsByParty.put(SOUTH, interceptor);
+  }
+
+  /** Prepares a stopped node as if its clock had agreed with elapsed time for an hour. */
+  public void settleClock(String party) throws IOException {
+    SecretFiles.replace(
+        dataFolder(party).resolve("clock.json"),
+        "{\"estimatesMs\": " + Collections.nCopies(61, clock.millis()) + "}");
   }
 
   /** Advances the clock that both nodes share. */

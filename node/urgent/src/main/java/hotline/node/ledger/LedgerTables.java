@@ -59,6 +59,7 @@ public final class LedgerTables implements Closeable {
           CREATE TABLE IF NOT EXISTS ledger_position (
             one INTEGER PRIMARY KEY, size INTEGER NOT NULL, last BLOB, joined INTEGER NOT NULL)\
           """,
+          "CREATE TABLE IF NOT EXISTS ledger_timed_out (id BLOB PRIMARY KEY) WITHOUT ROWID",
           "INSERT OR IGNORE INTO ledger_position VALUES (1, 0, NULL, 0)");
 
   /**
@@ -86,9 +87,15 @@ public final class LedgerTables implements Closeable {
    *
    * @param group the key of the {@link OpenGroup} to which the message belongs, or null if the
    *     message is not open
+   * @param mayReopen whether the message is closed only if the clock is right, and must therefore
+   *     be reviewed again
    */
   public record ReviewResult(
-      StatementId id, @Nullable String group, FloodStage stage, @Nullable Long liftedUs) {}
+      StatementId id,
+      @Nullable String group,
+      FloodStage stage,
+      @Nullable Long liftedUs,
+      boolean mayReopen) {}
 
   private final NodeDatabase database;
 
@@ -205,13 +212,14 @@ public final class LedgerTables implements Closeable {
 
   /**
    * Marks for another review all messages whose state can change with the time, the parties or the
-   * keys. These are the open messages, and those that were lifted by a message that is not recorded
-   * yet.
+   * keys. These are the open messages, those that may have been closed by a wrong clock, and those
+   * that were lifted by a message that is not recorded yet.
    */
   public void markOpenMessagesForReview() throws IOException {
     database.executeUpdate(
         """
         UPDATE ledger_message SET stale = 1 WHERE grp IS NOT NULL
+          OR id IN (SELECT id FROM ledger_timed_out)
           OR id IN (SELECT lifts FROM ledger_message WHERE lifts IS NOT NULL AND entry IS NULL)\
         """);
   }
@@ -272,6 +280,11 @@ public final class LedgerTables implements Closeable {
             each.liftedUs(),
             each.id().bytes(),
             joined);
+        database.executeUpdate(
+            each.mayReopen()
+                ? "INSERT OR IGNORE INTO ledger_timed_out VALUES (?)"
+                : "DELETE FROM ledger_timed_out WHERE id = ?",
+            (Object) each.id().bytes());
       }
       database.executeUpdate("UPDATE ledger_position SET joined = ?", joined);
     });

@@ -9,6 +9,7 @@ import hotline.node.base.Micros;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,10 +61,19 @@ public final class OpenMessages {
 
   public OpenMessages(
       MessageSources sources, MessageFinder messageFinder, Set<StatementId> liftedMessageIds) {
+    this(sources, messageFinder, liftedMessageIds, sources.clock().instant());
+  }
+
+  /** Selects the messages as if the clock showed the given time. */
+  public OpenMessages(
+      MessageSources sources,
+      MessageFinder messageFinder,
+      Set<StatementId> liftedMessageIds,
+      Instant now) {
     this.sources = sources;
     this.messageFinder = messageFinder;
     this.liftedMessageIds = liftedMessageIds;
-    this.nowUs = Micros.fromInstant(sources.clock().instant());
+    this.nowUs = Micros.fromInstant(now);
   }
 
   /**

@@ -124,6 +124,11 @@ public final class UrgentLane implements Closeable {
      */
     void onLaneStateChanged();
 
+    /** Returns the time by which old statements expire. By default, none does. */
+    default Instant settledTime() {
+      return Instant.EPOCH;
+    }
+
     /** Returns the node's warnings. */
     Warnings warnings();
 
@@ -277,7 +282,7 @@ public final class UrgentLane implements Closeable {
     UrgentStore store =
         UrgentStore.open(
             path,
-            clock.instant(),
+            context.settledTime(),
             context.warnings(),
             context.threads().newDiskThread("urgent file"));
     return new UrgentLane(identity, context, clock, random, store, path, transport, submitter);

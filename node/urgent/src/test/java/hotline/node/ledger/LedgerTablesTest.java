@@ -101,12 +101,26 @@ class LedgerTablesTest {
     StatementId answered = add(sign("north", Lane.URGENT, warning, "east", "south"));
     tables.storeReviews(
         List.of(
-            new ReviewResult(inEffect, null, FloodStage.ANSWERED, null),
-            new ReviewResult(lifted, null, FloodStage.ANSWERED, 1L),
-            new ReviewResult(answered, null, FloodStage.ANSWERED, null)));
+            new ReviewResult(inEffect, null, FloodStage.ANSWERED, null, false),
+            new ReviewResult(lifted, null, FloodStage.ANSWERED, 1L, false),
+            new ReviewResult(answered, null, FloodStage.ANSWERED, null, false)));
 
     tables.markMessagesToOthersForReview("east");
     assertThat(idsAwaitingReview()).containsExactly(inEffect);
+  }
+
+  @Test
+  void messageThatTheClockHasClosedIsReviewedUntilThatIsCertain() throws IOException {
+    MessageBody question = MessageBody.Message.withoutContent(Kind.QUERY);
+    StatementId id = add(sign("south", Lane.ROUTINE, question, "north"));
+
+    tables.storeReviews(List.of(new ReviewResult(id, null, FloodStage.ACKNOWLEDGED, null, true)));
+    tables.markOpenMessagesForReview();
+    assertThat(idsAwaitingReview()).containsExactly(id);
+
+    tables.storeReviews(List.of(new ReviewResult(id, null, FloodStage.ACKNOWLEDGED, null, false)));
+    tables.markOpenMessagesForReview();
+    assertThat(idsAwaitingReview()).isEmpty();
   }
 
   @Test
@@ -117,7 +131,8 @@ class LedgerTablesTest {
     MessageBody answer = new MessageBody.Answer(id, Word.ROGER, Optional.empty(), Optional.empty());
     add(sign("north", Lane.ROUTINE, answer));
     add(question);
-    tables.storeReviews(List.of(new ReviewResult(id, "open", FloodStage.UNACKNOWLEDGED, null)));
+    tables.storeReviews(
+        List.of(new ReviewResult(id, "open", FloodStage.UNACKNOWLEDGED, null, false)));
 
     StatementId repeated = add(sign("north", Lane.ROUTINE, answer));
     assertThat(idsAwaitingReview()).containsExactly(id);

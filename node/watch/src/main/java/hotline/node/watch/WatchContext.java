@@ -8,6 +8,7 @@ import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.config.NodeConfig;
 import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.safetynet.flight.DeclaredPlans;
@@ -33,6 +34,7 @@ public final class WatchContext {
   private static final int LABELS_MAX = 20_000;
 
   private final InstantSource clock;
+  private final SettledClock settledClock;
   private final Threads threads;
   private final ChangeCounter changes;
   private final Warnings warnings;
@@ -56,6 +58,7 @@ public final class WatchContext {
       NodeConfig config,
       EarthSurface surface,
       InstantSource clock,
+      SettledClock settledClock,
       Threads threads,
       ChangeCounter changes,
       Warnings warnings,
@@ -63,6 +66,7 @@ public final class WatchContext {
     this.config = config;
     this.surface = surface;
     this.clock = clock;
+    this.settledClock = settledClock;
     this.threads = threads;
     this.changes = changes;
     this.warnings = warnings;
@@ -81,6 +85,10 @@ public final class WatchContext {
 
   public InstantSource clock() {
     return clock;
+  }
+
+  public SettledClock settledClock() {
+    return settledClock;
   }
 
   public Threads threads() {

@@ -8,6 +8,7 @@ import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Raises {@code volumes-lost} while the record has a current flight of this party whose exact
  * volumes or route are missing from {@code private.db}, as after a restore, or are damaged there.
  * The time at which the loss was noticed is kept in {@code lost-volumes.json}, so that a restart
- * does not make it a new alarm.
+ * does not make it a new alarm. Only the {@link SettledClock} ends the alarm of a flight.
  *
  * <p>This class is thread-safe.
  */
@@ -53,6 +54,7 @@ final class LostVolumes {
   }
 
   private final ViewContext context;
+  private final SettledClock settledClock;
   private final PrivateStore store;
   private final Warnings warnings;
   private final OwnerOnlyJsonFile<Loss> file;
@@ -61,8 +63,10 @@ final class LostVolumes {
   private final SortedSet<EntityId> suspects = new TreeSet<>();
   private Loss loss = new Loss(0, Set.of());
 
-  LostVolumes(ViewContext context, PrivateStore store, Warnings warnings) {
+  LostVolumes(
+      ViewContext context, SettledClock settledClock, PrivateStore store, Warnings warnings) {
     this.context = context;
+    this.settledClock = settledClock;
     this.store = store;
     this.warnings = warnings;
     file =
@@ -94,20 +98,34 @@ final class LostVolumes {
   /** Examines the added flights and those without volumes, and raises or clears the warning. */
   synchronized void review() {
     Map<Lack, List<Notice>> lacking = new EnumMap<>(Lack.class);
+    Instant now = context.clock().instant();
+    Instant settled = settledClock.instant();
     suspects.removeIf(id -> {
       Notice notice = context.read(state -> state.notices().findLive(id)).orElse(null);
-      Lack lack = notice == null ? null : findLack(notice);
+      if (notice == null || !mayBeFlown(notice, settled)) {
+        return true;
+      }
+      if (!mayBeFlown(notice, now) && !loss.flights().contains(id.hex())) {
+        // The flight seems to be over, so it begins no alarm unless the clock is set back.
+        return false;
+      }
+      Lack lack = findLack(notice);
       if (lack != null) {
         lacking.computeIfAbsent(lack, _ -> new ArrayList<>()).add(notice);
       }
       return lack == null;
     });
-    if (suspects.isEmpty()) {
+    if (lacking.isEmpty()) {
       warnings.clear(WarningKind.VOLUMES_LOST);
       return;
     }
 
-    List<String> ids = suspects.stream().limit(STORED_MAX).map(EntityId::hex).toList();
+    List<String> ids =
+        lacking.values().stream()
+            .flatMap(List::stream)
+            .limit(STORED_MAX)
+            .map(each -> each.entity().hex())
+            .toList();
     if (!loss.flights().containsAll(ids)) {
       // A node that is catching up finds the flights of one loss over some time. A version that was
       // signed since then is a new loss.
@@ -141,8 +159,7 @@ final class LostVolumes {
   }
 
   private @Nullable Lack findLack(Notice notice) {
-    if (notice.mode() != context.config().mode()
-        || !mayBeFlown(notice, context.clock().instant())) {
+    if (notice.mode() != context.config().mode()) {
       return null;
     }
     try {

@@ -22,6 +22,7 @@ import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.details.ConflictJournal;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.NoticePair;
@@ -106,6 +107,7 @@ public final class NoticeFollowUp implements Closeable {
   /** Creates the component. It does no work until {@link #start} is called. */
   public NoticeFollowUp(
       SigningContext context,
+      SettledClock settledClock,
       Threads threads,
       ChangeCounter changeCounter,
       Warnings warnings,
@@ -122,7 +124,7 @@ public final class NoticeFollowUp implements Closeable {
     conflictJournal = store.exchanges().createConflictJournal(context.clock(), threads);
     conflictTracker = new ConflictTracker(conflictJournal::append);
     surroundingsIndex = new SurroundingsIndex(store.exchanges());
-    lostVolumes = new LostVolumes(context, store, warnings);
+    lostVolumes = new LostVolumes(context, settledClock, store, warnings);
     runningTasks = new RunningTasks(threads::nanoTime, changeCounter::increment);
     runningTasks.setRestoringConflicts(true);
     this.detailLoop =

@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import hotline.flight.FlightDelay;
 import hotline.line.base.EntityId;
 import hotline.line.terms.Retention;
 import hotline.line.terms.Terms;
@@ -7,21 +8,24 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
+import hotline.node.clock.SettledClock;
 import hotline.node.details.GivenVolumeIndex;
+import hotline.node.own.FlightData;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Does the work on {@code private.db} for which nothing should wait. It indexes the log of
  * disclosures, adds checksums to the volumes that an older release has stored, and deletes the
- * routes that are older than {@code keep-private} and the intended meetings of ended flights. It
- * works in small batches, with pauses in which other threads can use the database.
+ * {@link FlightData} whose lifetime has passed on the {@link SettledClock}. It works in small
+ * batches, with pauses in which other threads can use the database.
  */
 public final class PrivateStoreUpkeep implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(PrivateStoreUpkeep.class);
@@ -30,17 +34,29 @@ public final class PrivateStoreUpkeep implements Closeable {
   private static final Duration EXPIRY_INTERVAL = Duration.ofHours(1);
 
   private final ViewContext context;
+  private final SettledClock settledClock;
+  private final Threads threads;
   private final PrivateStore store;
   private final ChangeCounter changes;
   private final Loop loop;
 
-  /** When all expired routes were last deleted. Only the loop accesses this field. */
-  private Instant lastExpiry = Instant.EPOCH;
+  private final long startNs;
+
+  /** When to look for expired routes again. Only the loop accesses this field. */
+  private long nextExpiryNs;
 
   /** Creates the component without starting it. */
   public PrivateStoreUpkeep(
-      ViewContext context, Threads threads, ChangeCounter changes, PrivateStore store) {
+      ViewContext context,
+      SettledClock settledClock,
+      Threads threads,
+      ChangeCounter changes,
+      PrivateStore store) {
     this.context = context;
+    this.settledClock = settledClock;
+    this.threads = threads;
+    startNs = threads.nanoTime();
+    nextExpiryNs = startNs;
     this.store = store;
     this.changes = changes;
     loop = threads.newLoop("private-upkeep", this::runBatch);
@@ -72,24 +88,45 @@ public final class PrivateStoreUpkeep implements Closeable {
 
   /** Returns whether nothing is left to delete at present. */
   private boolean deleteSomeRoutes() throws IOException {
-    Instant now = context.clock().instant();
     Terms terms = context.terms().orElse(null);
-    if (terms == null || Duration.between(lastExpiry, now).abs().compareTo(EXPIRY_INTERVAL) < 0) {
+    Instant settled = settledClock.instant();
+    if (terms == null || threads.nanoTime() - nextExpiryNs < 0 || settled.equals(Instant.EPOCH)) {
       return true;
     }
-    long retentionUs = terms.get(Retention.CLAUSE).privateUs();
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    long cutoffUs = Micros.fromInstant(settled) - terms.get(Retention.CLAUSE).privateUs();
+    var incidents = new OpenIncidents(context);
     boolean isDone =
-        store.routeRetention().deleteSome(Micros.fromInstant(now), retentionUs, this::isInUse);
+        store
+            .routeRetention()
+            .deleteSome(
+                nowUs,
+                nowUs - cutoffUs,
+                (flight, span) -> mayBeFlown(flight) || incidents.concern(flight, span));
     if (isDone) {
-      lastExpiry = now;
+      nextExpiryNs = threads.nanoTime() + EXPIRY_INTERVAL.toNanos();
     }
     return isDone;
   }
 
+  /**
+   * Returns whether the data of a flight is still needed. A flight that the record does not know
+   * counts for an hour after the start, because the record may still be catching up.
+   */
   private boolean isInUse(EntityId flight) {
+    return mayBeFlown(flight)
+        || (threads.nanoTime() - startNs < EXPIRY_INTERVAL.toNanos()
+            && context.read(state ->
+                state.notices().findLive(flight).isEmpty()
+                    && state.notices().findEnded(flight).isEmpty()));
+  }
+
+  /** Returns whether a flight may be flown, even if it is as late as can be measured. */
+  private boolean mayBeFlown(EntityId flight) {
+    Instant passed = settledClock.instant().minus(FlightDelay.DELAY_MAX_US, ChronoUnit.MICROS);
     return context
         .read(state -> state.notices().findLive(flight))
-        .filter(notice -> LostVolumes.mayBeFlown(notice, context.clock().instant()))
+        .filter(notice -> LostVolumes.mayBeFlown(notice, passed))
         .isPresent();
   }
 

@@ -152,9 +152,13 @@ final class InterruptedPlans {
       List<OwnConflict> conflicts = new ArrayList<>();
       List<DependentMove> clear = new ArrayList<>();
       for (DependentMove each : all) {
-        Optional<Conflict> conflict = findConflict(each, terms);
+        Optional<Conflict> conflict =
+            findConflict(each, terms, Micros.fromInstant(context.clock().instant()));
         if (conflict.isEmpty()) {
-          clear.add(each);
+          // A conflict that only seems to be past is forgotten with its flights.
+          if (findConflict(each, terms, 0).isEmpty()) {
+            clear.add(each);
+          }
         } else if (each.flight().compareTo(each.required()) < 0
             || !all.contains(
                 new DependentMove(/* flight= */ each.required(), /* required= */ each.flight()))) {
@@ -170,10 +174,10 @@ final class InterruptedPlans {
     }
   }
 
-  private Optional<Conflict> findConflict(DependentMove move, Terms terms) throws IOException {
+  private Optional<Conflict> findConflict(DependentMove move, Terms terms, long nowUs)
+      throws IOException {
     Optional<NoticeVolumes> first = findVolumes(move.flight());
     Optional<NoticeVolumes> second = findVolumes(move.required());
-    long nowUs = Micros.fromInstant(context.clock().instant());
     return first.isEmpty() || second.isEmpty()
         ? Optional.empty()
         : KnownVolumes.of(List.of(second.get()), terms).conflictsOf(first.get()).stream()

@@ -111,7 +111,10 @@ public final class BoundarySwitches {
       return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.of("boundary.reply.unknown"));
     }
     try {
-      store.remove(stored().map(Exclusion::subject).filter(each -> !exists(each)).toList());
+      // Whether a keep-out has ended depends on the clock.
+      if (context.settledClock().isCurrent()) {
+        store.remove(stored().map(Exclusion::subject).filter(each -> !exists(each)).toList());
+      }
       if (request.on() == (request.watch() == BoundaryWatch.CROSSING_SOUND)) {
         store.add(
             new Exclusion(

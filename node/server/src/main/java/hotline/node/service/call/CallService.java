@@ -23,6 +23,7 @@ import hotline.line.party.PartyTerms;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.base.RequestMemory;
+import hotline.node.clock.SettledClock;
 import hotline.node.message.StatementText;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerTransport;
@@ -85,13 +86,14 @@ public final class CallService implements CallApi {
   public CallService(
       Supplier<ServiceContext> context,
       Supplier<LineApi> api,
+      SettledClock settledClock,
       PeerTransport transport,
       Signer nodeKey) {
     this.context = context;
     this.api = api;
     switchboard =
         new Switchboard(
-            new NodeCallHost(context, api, transport, nodeKey),
+            new NodeCallHost(context, api, settledClock, transport, nodeKey),
             new RecordingStore(
                 context.get().config().data().resolve(RECORDINGS_FOLDER_NAME),
                 RecordingStore.Quota.DEFAULT));

@@ -8,6 +8,7 @@ import hotline.line.body.Body;
 import hotline.line.terms.Retention;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
+import hotline.node.clock.SettledClock;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.service.common.ServiceContext;
@@ -34,16 +35,19 @@ final class NodeCallHost implements CallHost {
 
   private final Supplier<ServiceContext> context;
   private final Supplier<LineApi> api;
+  private final SettledClock settledClock;
   private final PeerTransport transport;
   private final Identity identity;
 
   NodeCallHost(
       Supplier<ServiceContext> context,
       Supplier<LineApi> api,
+      SettledClock settledClock,
       PeerTransport transport,
       Signer nodeKey) {
     this.context = context;
     this.api = api;
+    this.settledClock = settledClock;
     this.transport = transport;
     ServiceContext initial = context.get();
     identity =
@@ -132,7 +136,8 @@ final class NodeCallHost implements CallHost {
     Optional<Long> retentionUs =
         context.get().terms().map(terms -> terms.get(Retention.CLAUSE).privateUs());
     if (retentionUs.isEmpty()
-        || Micros.fromInstant(to) + retentionUs.get() > Micros.fromInstant(now())) {
+        || Micros.fromInstant(to) + retentionUs.get()
+            > Micros.fromInstant(settledClock.instant())) {
       return false;
     }
     // A recording is retained if it overlaps the period of any open incident, even if nobody has

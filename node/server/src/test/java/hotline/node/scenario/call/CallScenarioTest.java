@@ -326,6 +326,7 @@ class CallScenarioTest {
 
     line.stop(NORTH);
     line.advanceClockMinutes(MINUTES_PER_YEAR + 1);
+    line.settleClock(NORTH);
     line.start(NORTH);
     // Without its recording, the call is found only in the ledger, which a background loop fills.
     line.waitUntil(

@@ -103,6 +103,7 @@ class LateStopTest {
       line.stop(SOUTH);
       line.stop(NORTH);
       line.advanceClockMinutes(31 * 24 * 60);
+      line.settleClock(NORTH);
       line.start(NORTH);
 
       assertThat(captured).hasSizeGreaterThanOrEqualTo(2);

@@ -110,6 +110,7 @@ class DamagedVolumesTest extends OutageScenario {
       List<FlightViews.Volume> blocks = line.findNotice(line.north(), past).volumes();
       line.stop(NORTH);
       line.advanceClockMinutes(26 * 60);
+      line.settleClock(NORTH);
 
       LineApi north = line.start(NORTH).api();
       line.waitUntil(() -> routeOf(line, past).isEmpty(), "the route has been deleted");

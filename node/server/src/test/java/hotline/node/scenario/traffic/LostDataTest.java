@@ -83,7 +83,10 @@ class LostDataTest extends OutageScenario {
       assertSoundsOnce(line, warning("strips-lost"));
 
       line.advanceClockMinutes(12 * 60 + 1);
-      awaitNone(line.north(), warning("strips-lost"));
+      assertThat(list(restart(line))).anyMatch(warning("strips-lost"));
+      line.stop(NORTH);
+      line.settleClock(NORTH);
+      awaitNone(line.start(NORTH).api(), warning("strips-lost"));
     }
   }
 
@@ -114,6 +117,29 @@ class LostDataTest extends OutageScenario {
       assertSucceeded(
           line.north().submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ENDED)));
       awaitNone(line.north(), warning("volumes-lost"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 365})
+  void clockThatIsAheadDoesNotEndTheAlarmForLostVolumes(int days) throws IOException {
+    try (TwoNodes line = startWithoutFeeds()) {
+      assertSucceeded(line.north().submit(line.circleNotice("47 N 8 E", "5 NM", 30_000, 60)));
+      Await.atMost(Duration.ofSeconds(40))
+          .until(() -> !line.north().notices().notices(false).isEmpty(), "the flight is recorded");
+      line.stop(NORTH);
+      Files.delete(line.dataFolder(NORTH).resolve("private.db"));
+      String alarm = awaitSound(line.start(NORTH).api(), warning("volumes-lost")).key();
+
+      line.advanceClockMinutes(days * 24 * 60);
+      assertThat(awaitSound(restart(line), warning("volumes-lost")).key()).isEqualTo(alarm);
+      line.advanceClockMinutes(-days * 24 * 60);
+      assertThat(awaitSound(restart(line), warning("volumes-lost")).key()).isEqualTo(alarm);
+
+      line.advanceClockMinutes(days * 24 * 60);
+      line.stop(NORTH);
+      line.settleClock(NORTH);
+      awaitNone(line.start(NORTH).api(), warning("volumes-lost"));
     }
   }
 

@@ -265,6 +265,7 @@ class MessagesDuringOutageTest extends OutageScenario {
       var _ = begin(Outage.CLOSED, line, NORTH);
       line.stop(NORTH);
       line.advanceClockMinutes(40 * 24 * 60);
+      line.settleClock(NORTH);
       line.start(NORTH);
 
       assertThat(line.north().keepOuts().keepOutsInEffect()).hasSize(1);

@@ -9,6 +9,7 @@ import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
 import hotline.node.base.Loop;
+import hotline.node.clock.SettledClock;
 import hotline.node.ledger.LedgerMessage;
 import hotline.node.ledger.LedgerTables;
 import hotline.node.ledger.LedgerTables.LedgerInput;
@@ -59,6 +60,7 @@ public final class LedgerWriter implements Closeable {
 
   private final MessageLedger ledger;
   private final Supplier<ServiceContext> contextSupplier;
+  private final SettledClock settledClock;
   private final Loop writerLoop;
   private Instant lastFullReviewAt = Instant.EPOCH;
   private List<String> partiesAtLastFullReview = List.of();
@@ -75,7 +77,8 @@ public final class LedgerWriter implements Closeable {
    * @param contextSupplier supplies the current service context, which has an empty placeholder
    *     record while the real record is unavailable
    */
-  public LedgerWriter(Supplier<ServiceContext> contextSupplier) {
+  public LedgerWriter(Supplier<ServiceContext> contextSupplier, SettledClock settledClock) {
+    this.settledClock = settledClock;
     this.contextSupplier = contextSupplier;
     this.ledger = contextSupplier.get().ledger();
     this.writerLoop =
@@ -276,8 +279,8 @@ public final class LedgerWriter implements Closeable {
       LedgerMessage stored = batch.get(i);
       MessageStatus message = messages.get(i);
       Long liftedUs = firstLiftTimeUs(finder, message);
-      OpenMessages openMessages =
-          new OpenMessages(sources, finder, liftedUs == null ? Set.of() : Set.of(message.id()));
+      Set<StatementId> lifted = liftedUs == null ? Set.of() : Set.of(message.id());
+      OpenMessages openMessages = new OpenMessages(sources, finder, lifted);
       FloodStage stage = openMessages.floodStage(message, stored.late());
       String group =
           openMessages.isOpenIgnoringNodeMode(message, stored.late())
@@ -286,7 +289,11 @@ public final class LedgerWriter implements Closeable {
       if (group != null && replaced.contains(message.id())) {
         group = OpenMessages.replacedGroupKey(message);
       }
-      reviews.add(new ReviewResult(message.id(), group, stage, liftedUs));
+      boolean mayReopen =
+          group == null
+              && new OpenMessages(sources, finder, lifted, settledClock.instant())
+                  .isOpenIgnoringNodeMode(message, stored.late());
+      reviews.add(new ReviewResult(message.id(), group, stage, liftedUs, mayReopen));
       changedIds.add(message.id());
     }
     if (!reviews.isEmpty()) {

@@ -61,6 +61,7 @@ final class PositionHistory implements Closeable {
   private record Queued(Instant at, Document document) {}
 
   private final InstantSource clock;
+  private final InstantSource settledClock;
   private final Supplier<Optional<Terms>> terms;
   private final long freeDiskBytesMin;
   private final NodeDatabase.Opener opener;
@@ -73,17 +74,25 @@ final class PositionHistory implements Closeable {
   private boolean closed;
 
   PositionHistory(WatchContext context, NodeDatabase.Opener opener) {
-    this(context.config().data(), context.clock(), context::terms, opener, FREE_DISK_BYTES_MIN);
+    this(
+        context.config().data(),
+        context.clock(),
+        context.settledClock(),
+        context::terms,
+        opener,
+        FREE_DISK_BYTES_MIN);
   }
 
   PositionHistory(
       Path dataFolder,
       InstantSource clock,
+      InstantSource settledClock,
       Supplier<Optional<Terms>> terms,
       NodeDatabase.Opener opener,
       long freeDiskBytesMin) {
     this.dataFolder = dataFolder;
     this.clock = clock;
+    this.settledClock = settledClock;
     this.terms = terms;
     this.opener = opener;
     this.freeDiskBytesMin = freeDiskBytesMin;
@@ -184,7 +193,7 @@ final class PositionHistory implements Closeable {
     Retention retention =
         terms.get().map(each -> each.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
     opened.executeUpdate(
-        "DELETE FROM item WHERE at < ?", clock.millis() - retention.privateUs() / 1_000);
+        "DELETE FROM item WHERE at < ?", settledClock.millis() - retention.privateUs() / 1_000);
     if (opened.usedBytes() > FILE_BYTES_MAX) {
       opened.executeUpdate(
           """

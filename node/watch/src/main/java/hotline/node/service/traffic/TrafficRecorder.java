@@ -9,6 +9,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.service.common.ViewContext;
 import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
@@ -38,6 +39,7 @@ public final class TrafficRecorder implements Closeable {
   private static final long FREE_DISK_BYTES_MIN = 256L << 20;
 
   private final ViewContext context;
+  private final SettledClock settledClock;
   private final Threads threads;
   private final Warnings warnings;
   private final NodeDatabase.Opener databaseOpener;
@@ -46,8 +48,13 @@ public final class TrafficRecorder implements Closeable {
   private volatile @Nullable Loop recordingLoop;
 
   public TrafficRecorder(
-      ViewContext context, Threads threads, Warnings warnings, NodeDatabase.Opener databaseOpener) {
+      ViewContext context,
+      SettledClock settledClock,
+      Threads threads,
+      Warnings warnings,
+      NodeDatabase.Opener databaseOpener) {
     this.context = context;
+    this.settledClock = settledClock;
     this.threads = threads;
     this.warnings = warnings;
     this.databaseOpener = databaseOpener;
@@ -111,7 +118,7 @@ public final class TrafficRecorder implements Closeable {
   private Instant retentionStart() {
     Retention retention =
         context.terms().map(terms -> terms.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
-    return context.clock().instant().minus(retention.privateUs(), ChronoUnit.MICROS);
+    return settledClock.instant().minus(retention.privateUs(), ChronoUnit.MICROS);
   }
 
   /** Returns the traffic at an instant, or empty if none was recorded or it cannot be read. */

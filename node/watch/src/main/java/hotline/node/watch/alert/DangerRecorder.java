@@ -11,6 +11,7 @@ import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.store.NodeDatabase;
 import hotline.node.watch.backstop.BackstopLog;
 import hotline.node.watch.encounter.EncounterStore;
@@ -51,6 +52,7 @@ public final class DangerRecorder implements Closeable {
   private final Path file;
   private final NodeDatabase.Opener opener;
   private final InstantSource clock;
+  private final SettledClock settledClock;
   private final Warnings warnings;
   private final SafetyNet net;
   private final Feeds feeds;
@@ -82,6 +84,7 @@ public final class DangerRecorder implements Closeable {
       Path data,
       NodeDatabase.Opener opener,
       InstantSource clock,
+      SettledClock settledClock,
       Threads threads,
       Warnings warnings,
       LiveTraffic traffic,
@@ -89,6 +92,7 @@ public final class DangerRecorder implements Closeable {
     this.file = data.resolve("alerts.db");
     this.opener = opener;
     this.clock = clock;
+    this.settledClock = settledClock;
     this.warnings = warnings;
     net = traffic.net();
     feeds = traffic.feeds();
@@ -96,7 +100,7 @@ public final class DangerRecorder implements Closeable {
     net.dangers().setAcknowledgements(each -> items.acknowledgementOf(each).isPresent());
     loop = threads.newDiskWriterLoop("dangers", Duration.ZERO, this::writePeriodically);
     requestWriter = threads.newDiskThread("actions on dangers");
-    inventory = new WatchInventory(data, clock, warnings);
+    inventory = new WatchInventory(data, clock, settledClock, warnings);
     backstopLog = new BackstopLog(traffic.backstop(), todo);
   }
 
@@ -124,7 +128,7 @@ public final class DangerRecorder implements Closeable {
   private void restore(long nowUs) {
     try {
       DangerStore opened = store();
-      opened.restore(net, nowUs);
+      opened.restore(net, nowUs, Micros.fromInstant(settledClock.instant()));
       inventory.compare(
           net.stripBoard().stored().lastNumber(),
           opened.hasDangers(),
@@ -225,7 +229,7 @@ public final class DangerRecorder implements Closeable {
       }
       if (isUpkeep) {
         opened.deleteBefore(
-            nowUs
+            Micros.fromInstant(settledClock.instant())
                 - terms
                     .get()
                     .map(each -> each.get(Retention.CLAUSE))

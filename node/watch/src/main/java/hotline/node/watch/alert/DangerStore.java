@@ -12,6 +12,7 @@ import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerEvent;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.danger.DangerRegister;
+import hotline.traffic.track.DoubtEvidence;
 import hotline.traffic.watch.Situation;
 import java.io.Closeable;
 import java.io.IOException;
@@ -134,8 +135,12 @@ final class DangerStore implements Closeable {
         .forEach(each -> dangers.of(each.kind(), each.party()).continueAfter(each.number()));
   }
 
-  /** Gives the checks the doubts, and the dangers that were open or lost and unacknowledged. */
-  void restore(SafetyNet net, long nowUs) throws IOException {
+  /**
+   * Gives the checks the doubts, and the dangers that were open or lost and unacknowledged.
+   *
+   * @param settledUs the time up to which the doubts have certainly aged
+   */
+  void restore(SafetyNet net, long nowUs, long settledUs) throws IOException {
     restoreNumbers(net.dangers());
     strips.restore(net.stripBoard(), nowUs);
     net.areaCheck().resumeFrom(net.stripBoard().stored().strips());
@@ -155,7 +160,26 @@ final class DangerStore implements Closeable {
       net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
     }
     read("SELECT json FROM carried", SafetyNet.Carried.class)
-        .forEach(each -> net.restore(each, nowUs));
+        .forEach(each -> net.restore(agedUntil(settledUs, each, nowUs), nowUs));
+  }
+
+  /** Dates the doubts so that their age at {@code nowUs} is their age at the settled time. */
+  private static SafetyNet.Carried agedUntil(long settledUs, SafetyNet.Carried stored, long nowUs) {
+    List<DoubtEvidence> doubts =
+        stored.doubts().stream()
+            .map(each ->
+                new DoubtEvidence(
+                    each.address(),
+                    each.feed(),
+                    each.sensor(),
+                    nowUs - Math.max(0, settledUs - each.seenUs()),
+                    each.jumpUs(),
+                    each.hasLostIntegrity(),
+                    each.wasFastAndHigh(),
+                    each.lastTrusted(),
+                    each.lastTrustedUs()))
+            .toList();
+    return new SafetyNet.Carried(doubts, stored.checked(), stored.foreign());
   }
 
   private <T> List<T> read(String sql, Class<T> type) throws IOException {

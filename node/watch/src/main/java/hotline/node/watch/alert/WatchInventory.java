@@ -3,6 +3,7 @@ package hotline.node.watch.alert;
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.Views;
 import hotline.node.base.Warnings;
+import hotline.node.clock.SettledClock;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.safetynet.SafetyNet;
 import hotline.text.Sentence;
@@ -82,16 +83,18 @@ final class WatchInventory {
   private final Path path;
   private final OwnerOnlyJsonFile<Stored> file;
   private final InstantSource clock;
+  private final SettledClock settledClock;
   private final Warnings warnings;
 
   // This object's lock guards the remaining fields.
   private @Nullable Stored saved;
   private @Nullable Loss loss;
 
-  WatchInventory(Path data, InstantSource clock, Warnings warnings) {
+  WatchInventory(Path data, InstantSource clock, SettledClock settledClock, Warnings warnings) {
     path = data.resolve("watched.json");
     file = new OwnerOnlyJsonFile<>(path, Stored.class, "It is replaced.");
     this.clock = clock;
+    this.settledClock = settledClock;
     this.warnings = warnings;
   }
 
@@ -142,7 +145,11 @@ final class WatchInventory {
 
   /** Notes what is being watched, and raises or clears the warning. */
   synchronized void update(Watched watched) {
-    if (loss != null && Math.abs(clock.millis() - loss.atMs()) > LOSS_RETENTION.toMillis()) {
+    // A loss that lies in the future was dated by a clock that was ahead.
+    if (loss != null
+        && (settledClock.millis() - loss.atMs() > LOSS_RETENTION.toMillis()
+            || (settledClock.isCurrent()
+                && loss.atMs() - settledClock.millis() > LOSS_RETENTION.toMillis()))) {
       loss = null;
     }
     if (loss == null) {

@@ -29,6 +29,7 @@ class PositionHistoryTest {
     return new PositionHistory(
         folder,
         InstantSource.fixed(now),
+        InstantSource.fixed(now),
         Optional::empty,
         NodeDatabase.Opener.FILE_OPENER,
         freeDiskBytesMin);

@@ -20,8 +20,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -70,7 +73,7 @@ class StoredDangersTest {
     Path file = loadDump(folder);
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
-      store.restore(net, STORED_US);
+      store.restore(net, STORED_US, STORED_US);
       store.save(net.dangers().stream().toList(), _ -> false, STORED_US, Micros::toInstant);
       var log =
           new EncounterService(
@@ -102,6 +105,20 @@ class StoredDangersTest {
         .matches(each -> "CROSS".equals(each.callsign()) && each.toOurSide());
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, 1", "365, 0"})
+  void doubtsAgeOnlyWithTheSettledTime(int settledDays, int doubts, @TempDir Path folder)
+      throws IOException {
+    SafetyNet net = new SafetyNet(() -> {});
+    try (var store = new DangerStore(loadDump(folder), NodeDatabase.Opener.FILE_OPENER)) {
+      long nowUs = STORED_US + TimeUnit.DAYS.toMicros(365);
+      store.restore(net, nowUs, STORED_US + TimeUnit.DAYS.toMicros(settledDays));
+      assertThat(net.carried().doubts())
+          .filteredOn(each -> nowUs - each.seenUs() < TimeUnit.HOURS.toMicros(12))
+          .hasSize(doubts);
+    }
+  }
+
   @Test
   void dangerOfOneAircraftIsRestoredFromATableThatEarlierReleasesIgnore(@TempDir Path folder)
       throws IOException {
@@ -120,7 +137,7 @@ class StoredDangersTest {
           _ -> false,
           STORED_US,
           Micros::toInstant);
-      store.restore(net, STORED_US);
+      store.restore(net, STORED_US, STORED_US);
     }
     assertThat(net.dangers().of(DangerKind.EMERGENCY, "").find(7).orElseThrow().hasEnded())
         .isFalse();
