@@ -21,6 +21,7 @@
               preset = setting.value())
         @else
           @template.part.field(form.withFields(name), name, label, max = SortieSetting.VALUE_LENGTH_MAX, preset = setting.value())
+          @template.imports.remember(page, setting.name())
         @endif
       @endfor
       @template.part.button(form, "do", "map", page.text("import.apply"))

@@ -26,6 +26,7 @@
           !{var name = "map-" + question.setting();}
           @if(question.choices().isEmpty())
             @template.part.field(form.withFields(name), name, page.localise(question.question()), max = isSheet ? 80 : SortieSetting.VALUE_LENGTH_MAX)
+            @template.imports.remember(page, question.setting())
           @else
             @template.part.select(form.withFields(name), name, page.localise(question.question()),
                 ImportPage.answerOptions(page, question), none = page.localise("–"))

@@ -427,7 +427,10 @@ public final class NodeOptions {
   public byte[] readFile(Path file, long bytesMax) {
     try {
       if (Files.size(file) > bytesMax) {
-        throw new FileException(file + " is too large to be a valid input for this command.");
+        throw new FileException(
+            "%s is too large. This command reads at most %s."
+                .formatted(
+                    file, bytesMax >= 1 << 20 ? (bytesMax >> 20) + " MiB" : bytesMax + " bytes"));
       }
       return Files.readAllBytes(file);
     } catch (IOException e) {

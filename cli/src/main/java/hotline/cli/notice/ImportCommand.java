@@ -6,6 +6,7 @@ import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.PointRequest;
 import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.SpreadsheetViews;
 import hotline.cli.client.LineClient;
@@ -67,6 +68,11 @@ abstract class ImportCommand extends NoticeTransferCommands {
               description = "For a spreadsheet or a flight plan: declare the preselected items.")
           boolean declare,
       @Option(
+              names = "--remember",
+              description =
+                  "For a flight plan: add the given points and stretches to your party's list.")
+          boolean remember,
+      @Option(
               names = "--tick",
               paramLabel = "ITEM",
               split = ",",
@@ -83,6 +89,13 @@ abstract class ImportCommand extends NoticeTransferCommands {
     return node.withClient(line -> {
       String id = line.imports().importFile(bytes).file();
       ImportReview review = line.imports().reviewImport(new ImportQuery(id, settings, find, null));
+      if (remember) {
+        Reply saved = line.submit(new PointRequest.Remember(id, null));
+        if (!saved.done()) {
+          return node.printRefusal(saved.code(), saved.sentence().toString());
+        }
+        node.printUnlessJson(output -> output.printLine(saved.sentence().toString()));
+      }
       List<ImportItem> items = new ArrayList<>(review.items());
       AtomicInteger reviewed = new AtomicInteger(items.size());
       try (ProgressTicker _ =

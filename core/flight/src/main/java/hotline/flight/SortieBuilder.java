@@ -187,7 +187,8 @@ public final class SortieBuilder {
   /**
    * Adds a take-off, a landing, or a stop on the ground at the present position.
    *
-   * @param elevation the elevation above sea level, or null to take it from the terrain
+   * @param elevation the elevation above sea level, or null to take it from the terrain or, without
+   *     terrain, from the airport at this position
    */
   public SortieBuilder ground(int row, long durationUs, @Nullable String elevation) {
     requireAllowedDuration(durationUs);
@@ -199,7 +200,9 @@ public final class SortieBuilder {
     Optional<Heights> known =
         elevation != null
             ? Optional.of(heightsOf(Level.of(elevation), field))
-            : Typed.of(() -> heightsOf(new Level("GND", "1 ft AGL"), field)).asOptional();
+            : Typed.of(() -> heightsOf(new Level("GND", "1 ft AGL"), field))
+                .asOptional()
+                .or(() -> airportLevel().map(level -> heightsOf(level, field)));
     Heights heights = known.orElseGet(() -> heightsOf(ANY_ELEVATION, field));
     var leg = new Leg(row, true, position, Reference.GROUND, timeUs, timeUs + durationUs, 0);
     entries.add(new Entry(leg, 0, 0, known.isPresent(), List.of(), _ -> heights));
@@ -214,6 +217,13 @@ public final class SortieBuilder {
     timeUs = leg.endUs();
     trackMillidegrees = null;
     return this;
+  }
+
+  private Optional<Level> airportLevel() {
+    return bands.input().gazetteer().stream()
+        .flatMapToInt(places -> places.airportElevationFtAt(position).stream())
+        .mapToObj(feet -> Level.of(feet + " ft AMSL"))
+        .findFirst();
   }
 
   /** Returns whether the elevation of a base had to be assumed. */

@@ -144,9 +144,9 @@ final class AtsMessageParser {
         new FiledPlan(
             count == null ? 1 : Math.max(1, Integer.parseInt(count)),
             FiledRouteParser.parse(
-                departure.group(1).equals("ZZZZ") ? item("DEP") : departure.group(1),
+                new FiledRouteParser.Aerodrome(departure.group(1), item("DEP")),
                 route,
-                destination.group(1).equals("ZZZZ") ? item("DEST") : destination.group(1),
+                new FiledRouteParser.Aerodrome(destination.group(1), item("DEST")),
                 item("DLE")),
             FiledRouteParser.durationOf(destination.group(2)),
             !destination.group(3).isEmpty());

@@ -17,14 +17,23 @@ public record FiledPlan(
    * A point, or a published route between two points.
    *
    * @param position the position, if the message gives coordinates
-   * @param isAirway whether the name stands where an airway or a procedure does
    * @param cruise the speed and the levels from this step onwards
    * @param stay the time that is spent in the area between this point and the next, or zero
    */
   public record Step(
-      String name, @Nullable Position position, boolean isAirway, Cruise cruise, Duration stay) {
+      String name, @Nullable Position position, Role role, Cruise cruise, Duration stay) {
+    /** What a name can denote, by its place in the message. */
+    public enum Role {
+      /** A point of the route, or an aerodrome that has a location indicator. */
+      POINT,
+      /** An airway or a procedure, unless a point has that name. */
+      AIRWAY,
+      /** An aerodrome that has no location indicator, however much its name looks like one. */
+      SITE
+    }
+
     Step withStay(Duration duration) {
-      return new Step(name, position, isAirway, cruise, duration);
+      return new Step(name, position, role, cruise, duration);
     }
   }
 

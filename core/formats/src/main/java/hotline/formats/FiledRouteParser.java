@@ -4,6 +4,7 @@ import hotline.airspace.Position;
 import hotline.formats.FiledPlan.Cruise;
 import hotline.formats.FiledPlan.Level;
 import hotline.formats.FiledPlan.Step;
+import hotline.formats.FiledPlan.Step.Role;
 import hotline.text.BadInput;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,15 +39,21 @@ final class FiledRouteParser {
   private static final Set<String> RULE_CHANGES =
       Set.of("VFR", "IFR", "OAT", "GAT", "IFPSTOP", "IFPSTART");
 
+  /**
+   * The departure or the destination.
+   *
+   * @param details the text of {@code DEP/} or {@code DEST/}
+   */
+  record Aerodrome(String indicator, String details) {}
+
   private FiledRouteParser() {}
 
   /**
    * Returns the steps from the departure to the destination.
    *
-   * @param departure a location indicator, or the text of {@code DEP/}
    * @param delays the text of {@code DLE/}, whose delays become stays
    */
-  static List<Step> parse(String departure, String field, String destination, String delays) {
+  static List<Step> parse(Aerodrome departure, String field, Aerodrome destination, String delays) {
     List<String> words = new ArrayList<>(List.of(field.replaceAll(" ?/ ?", "/").split(" ", -1)));
     if (words.size() > 1 && words.getFirst().matches("[NKM]\\d{3,4}")) {
       // The paper form has separate boxes for the speed and the level.
@@ -76,12 +83,18 @@ final class FiledRouteParser {
         cruise = point.group(2) == null ? cruise : cruiseOf(point.group(2));
         boolean isAirway =
             DESIGNATOR.matcher(word).matches()
-                && !steps.getLast().isAirway()
+                && steps.getLast().role() != Role.AIRWAY
                 && !isConnector(words.get(i - 1))
                 && !isConnector(next);
         Matcher coordinates = COORDINATES.matcher(point.group(1));
         Position position = coordinates.matches() ? positionOf(coordinates) : null;
-        steps.add(new Step(point.group(1), position, isAirway, cruise, Duration.ZERO));
+        steps.add(
+            new Step(
+                point.group(1),
+                position,
+                isAirway ? Role.AIRWAY : Role.POINT,
+                cruise,
+                Duration.ZERO));
       }
     }
     steps.add(aerodrome(destination, cruise));
@@ -113,18 +126,22 @@ final class FiledRouteParser {
   }
 
   /** Returns an aerodrome. Beside coordinates, its name is dropped: it may be that of its owner. */
-  private static Step aerodrome(String text, Cruise cruise) {
+  private static Step aerodrome(Aerodrome aerodrome, Cruise cruise) {
+    if (!aerodrome.indicator().equals("ZZZZ")) {
+      return new Step(aerodrome.indicator(), null, Role.POINT, cruise, Duration.ZERO);
+    }
+    String text = aerodrome.details();
     Matcher coordinates = COORDINATES.matcher(text);
     if (coordinates.find()) {
       String name = coordinates.group().replace(" ", "");
-      return new Step(name, positionOf(coordinates), false, cruise, Duration.ZERO);
+      return new Step(name, positionOf(coordinates), Role.SITE, cruise, Duration.ZERO);
     }
     Matcher bearing = Pattern.compile("\\b[A-Z]{2,5}\\d{6}\\b").matcher(text);
     String name = bearing.find() ? bearing.group() : text;
     if (!name.matches("[A-Z][A-Z\\d]{1,14}(?: [A-Z]{1,15}){0,2}")) {
       throw new BadInput("filed.aerodrome");
     }
-    return new Step(name, null, false, cruise, Duration.ZERO);
+    return new Step(name, null, Role.SITE, cruise, Duration.ZERO);
   }
 
   private static Position positionOf(Matcher found) {

@@ -120,8 +120,7 @@ final class GpxParser {
     if (remainingHeapBytes < 0) {
       throw new BadInput("import.too-little-memory", line);
     }
-    Double lat = numberOf(xml.getAttributeValue(null, "lat"), 90);
-    Double lng = numberOf(xml.getAttributeValue(null, "lon"), 180);
+    Position position = positionOf(xml);
     int index = path.points.size();
     Double elevationM = null;
     Instant time = null;
@@ -137,11 +136,20 @@ final class GpxParser {
     if (index == 0 && path.element.equals("wpt")) {
       path.line = line;
     }
-    if (lat != null && lng != null && (lat != 0 || lng != 0)) {
-      path.points.add(index, new GpxPath.Point(Position.ofDegrees(lat, lng), elevationM, time));
+    if (position != null) {
+      path.points.add(index, new GpxPath.Point(position, elevationM, time));
     } else if (path.error == null) {
       path.error = Sentence.of("gpx.position", line);
     }
+  }
+
+  /** Returns the position of the present element, or null if it is invalid or 0 N 0 E. */
+  static @Nullable Position positionOf(XMLStreamReader xml) {
+    Double lat = numberOf(xml.getAttributeValue(null, "lat"), 90);
+    Double lng = numberOf(xml.getAttributeValue(null, "lon"), 180);
+    return lat == null || lng == null || (lat == 0 && lng == 0)
+        ? null
+        : Position.ofDegrees(lat, lng);
   }
 
   private static @Nullable Double numberOf(@Nullable String text, double magnitudeMax) {

@@ -104,6 +104,11 @@ public record RouteFile(
         hasNotams ? List.of(Sentence.of("filed.unread-notams")) : List.of());
   }
 
+  /** Returns whether the times of a flight can depend on when the file is read. */
+  public boolean dependsOnClock() {
+    return isGpx() || messages.stream().anyMatch(each -> each.plan() != null && each.day() == null);
+  }
+
   public boolean isGpx() {
     return !paths.isEmpty();
   }

@@ -48,7 +48,7 @@ class RouteFileTest {
     }
     return requireNonNull(message.plan()).steps().stream()
         .map(step ->
-            (step.isAirway() ? "<" + step.name() + ">" : step.name())
+            (step.role() == FiledPlan.Step.Role.AIRWAY ? "<" + step.name() + ">" : step.name())
                 + (step.stay().isZero() ? "" : "+" + step.stay().toMinutes()))
         .collect(joining(" "));
   }

@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.Circle;
+import hotline.api.input.SortieText;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.spreadsheet.SpreadsheetReview.Environment;
@@ -50,6 +51,7 @@ public final class SheetReading {
     }
     addNotes(sheet);
     rows.forEach(row -> warnIfDistant(row, line));
+    rows.forEach(row -> noteOrigins(row, line));
     FlightMatcher.refuseDuplicates(rows);
   }
 
@@ -139,6 +141,18 @@ public final class SheetReading {
                   ? new Circle(flight.path(line.input()).getFirst(), 1)
                   : line.input().footprint(flight.points(), flight.radius()))
           .ifPresent(flight.route() ? row.notes::add : row.warnings::add);
+    }
+  }
+
+  private static void noteOrigins(RowReader row, Environment line) {
+    FlightRow flight = row.flight;
+    if (flight != null) {
+      flight.points().stream()
+          .flatMap(
+              each -> SortieText.placesIn(each.replaceAll("\\[[^\\]]*]|[\\[\\]]", " ")).stream())
+          .flatMap(place -> line.origin().apply(place).stream())
+          .distinct()
+          .forEach(row.notes::add);
     }
   }
 

@@ -22,7 +22,11 @@ import java.util.function.Function;
  * change. A new instance is created for each request.
  */
 public final class SpreadsheetReview {
-  /** The data and functions of the node that a review needs. */
+  /**
+   * The data and functions of the node that a review needs.
+   *
+   * @param origin says where a place came from, if it is named by one of the party's own points
+   */
   public record Environment(
       InputReader input,
       List<String> categories,
@@ -30,7 +34,8 @@ public final class SpreadsheetReview {
       List<FlightViews.Conflict> conflicts,
       Function<NoticeRequest.Declare, NoticePreview> preview,
       Function<Footprint, Optional<Sentence>> distanceWarning,
-      Function<NoticeRequest.Route, EnteredFlight> sorties) {}
+      Function<NoticeRequest.Route, EnteredFlight> sorties,
+      Function<String, Optional<Sentence>> origin) {}
 
   private final SheetReading sheet;
   private final Environment line;

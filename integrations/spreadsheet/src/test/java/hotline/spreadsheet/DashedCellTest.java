@@ -41,7 +41,8 @@ class DashedCellTest {
             _ -> Optional.empty(),
             _ -> {
               throw new AssertionError("only a node reads sorties");
-            });
+            },
+            _ -> Optional.empty());
     Spreadsheet sheet = Spreadsheet.read(file.getBytes(UTF_8), 1 << 20).orElseThrow();
     return new SpreadsheetReview(new SheetReading(sheet, Reviews.mapping(""), line), line)
         .decisions()

@@ -34,7 +34,8 @@ final class Reviews {
             _ -> Optional.empty(),
             _ -> {
               throw new AssertionError("only a node reads sorties");
-            });
+            },
+            _ -> Optional.empty());
     Spreadsheet sheet = Spreadsheet.read(file, 64 << 20).orElseThrow();
     sheet.validateSettings(mapping.values());
     return new SpreadsheetReview(new SheetReading(sheet, mapping, line), line);

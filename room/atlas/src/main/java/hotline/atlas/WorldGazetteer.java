@@ -24,6 +24,9 @@ public final class WorldGazetteer implements PlaceDirectory {
   private static final double NM_PER_DEGREE = 60;
   private static final double TOWN_RANGE_NM = 100;
 
+  /** A position this close to the reference point of an airport has the airport's elevation. */
+  private static final double ON_AIRPORT_NM = 0.3;
+
   /**
    * The zoom level of a typical map view. Towns that are labelled at this level are preferred as
    * landmarks for describing a position.
@@ -156,6 +159,12 @@ public final class WorldGazetteer implements PlaceDirectory {
             Comparator.comparingDouble(row ->
                 (distanceNm(row, position) + 3) * (table.labelZoom(row) > TYPICAL_ZOOM ? 3 : 1)))
         .map(table::landmark);
+  }
+
+  @Override
+  public OptionalInt airportElevationFtAt(Position position) {
+    // The table rounds down to hundreds of feet.
+    return airportElevationFtNear(position, ON_AIRPORT_NM).stream().map(ft -> ft + 50).findFirst();
   }
 
   /** Reads the places into memory, so that no later search for airports waits for the disk. */

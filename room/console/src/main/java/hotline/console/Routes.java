@@ -13,6 +13,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.casefile.WorkingGroupViews;
+import hotline.api.view.traffic.EncounterViews;
 import hotline.console.call.CallDescription;
 import hotline.console.call.CallPages;
 import hotline.console.encounter.EncounterPage;
@@ -25,6 +26,7 @@ import hotline.console.message.MessageList;
 import hotline.console.message.MessageText;
 import hotline.console.notice.BroadText;
 import hotline.console.notice.NoticeForm;
+import hotline.console.notice.PointPage;
 import hotline.console.page.Assets;
 import hotline.console.page.FormResult;
 import hotline.console.page.Format;
@@ -152,6 +154,9 @@ final class Routes {
           new RouteResult.Download(
               SpreadsheetViews.WORKBOOK_MEDIA_TYPE, page.api().imports().spreadsheetTemplate());
       case "/notices/import/flights.xlsx" -> exportFlights();
+      case PointPage.CSV_PATH ->
+          new RouteResult.Download(
+              EncounterViews.CSV_MEDIA_TYPE, page.api().points().exportPoints());
       case EncounterPage.CSV_PATH -> EncounterPage.export(page);
       case "/notices/new" -> noticeFormPage(null);
       case KeepOutForm.PATH -> keepOutFormPage(null);

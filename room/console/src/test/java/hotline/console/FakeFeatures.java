@@ -17,6 +17,7 @@ import hotline.api.query.NodeQueries;
 import hotline.api.query.OfflineTransferApi;
 import hotline.api.query.PhraseReviewApi;
 import hotline.api.query.PlanApi;
+import hotline.api.query.PointApi;
 import hotline.api.query.ProximityApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TodoApi;
@@ -231,6 +232,26 @@ public abstract class FakeFeatures
   @Override
   public ImportApi imports() {
     return requireRecordOpen();
+  }
+
+  /** The party's own points. */
+  public final List<PointApi.ListedPoint> listedPoints = new CopyOnWriteArrayList<>();
+
+  @Override
+  public PointApi points() {
+    var _ = requireRecordOpen();
+    return new PointApi() {
+      @Override
+      public PointPage listedPoints(String find, int offset, int limit) {
+        return new PointPage(
+            listedPoints.size(), listedPoints.stream().skip(offset).limit(limit).toList());
+      }
+
+      @Override
+      public byte[] exportPoints() {
+        return new byte[1];
+      }
+    };
   }
 
   @Override

@@ -109,6 +109,7 @@ class TemplateFormsTest {
             "Stop",
             "Displayed",
             "AcceptFlood",
+            "Remember",
             "Sounding",
             "Sign",
             "Ask",

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -78,7 +79,23 @@ public record InputReader(
   public InputReader withGazetteer(
       PlaceDirectory gazetteer, Predicate<Position> isLocal, Supplier<List<Position>> inUse) {
     return new InputReader(
-        nowUs, new NamedPoints(points, gazetteer, isLocal, inUse), datumMarginFeet);
+        nowUs, new NamedPoints(points, gazetteer, isLocal, inUse, null), datumMarginFeet);
+  }
+
+  /**
+   * Returns a reader that also accepts a party's own points. If several places have a name, the
+   * only one in the line's area is meant. The reader must already have a gazetteer.
+   *
+   * @param ownPoints returns the positions that the party's list has for a name
+   * @param isInArea null if the line has no area, in which case every ICAO code is accepted
+   */
+  public InputReader withOwnPoints(
+      Function<String, List<Position>> ownPoints, @Nullable Predicate<Position> isInArea) {
+    if (!(points instanceof NamedPoints named)) {
+      throw new IllegalStateException("the reader has no gazetteer");
+    }
+    return new InputReader(
+        nowUs, named.with(new NamedPoints.Party(ownPoints, isInArea)), datumMarginFeet);
   }
 
   /** Returns the position near which a search of the gazetteer should look first, if any. */
@@ -95,6 +112,12 @@ public record InputReader(
 
   /** Parses coordinates, the name of a point, or a bearing and distance from a point. */
   public Position position(String text) {
+    return points instanceof NamedPoints named
+        ? named.resolve(text, this::parsePosition)
+        : parsePosition(text);
+  }
+
+  private Position parsePosition(String text) {
     String normalised = TextNormaliser.normaliseValue(text);
     try {
       return TypedBearing.looksLike(normalised)

@@ -4,35 +4,62 @@ import hotline.airspace.Position;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A list of named points, together with a gazetteer for the names that the list lacks. The
- * gazetteer travels in the list because the components of {@link InputReader} have been released.
- * Instances are immutable.
+ * The named points of the terms, together with a party's own points and a gazetteer. These travel
+ * in the list because the components of {@link InputReader} have been released. They are not
+ * elements of it, so no position is ever described by a party's private name. Instances are
+ * thread-safe.
  */
 final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   private static final int CANDIDATES_MAX = 8;
+  private static final int RESOLVED_TEXTS_MAX = 256;
+
+  /** Two sources that give a name within this distance of each other mean the same place. */
+  private static final long SAME_PLACE_MM = TypedDistance.NAUTICAL_MILE_MM;
+
+  /** See {@link InputReader#withOwnPoints}. */
+  record Party(Function<String, List<Position>> points, @Nullable Predicate<Position> isInArea) {}
+
+  /** One meaning of a name, and the text that denotes it alone. */
+  private record Candidate(Position position, Supplier<String> text, CharSequence title) {}
 
   private final List<Map.Entry<String, Position>> points;
   private final PlaceDirectory gazetteer;
   private final Predicate<Position> isLocal;
   private final Supplier<List<Position>> inUse;
+  private final @Nullable Party party;
+
+  /** Reading one sortie asks for each of its places several times. */
+  private final Map<String, Position> resolvedTexts = Collections.synchronizedMap(new HashMap<>());
 
   NamedPoints(
       List<Map.Entry<String, Position>> points,
       PlaceDirectory gazetteer,
       Predicate<Position> isLocal,
-      Supplier<List<Position>> inUse) {
+      Supplier<List<Position>> inUse,
+      @Nullable Party party) {
     this.inUse = inUse;
     this.isLocal = isLocal;
     this.points = List.copyOf(points);
     this.gazetteer = gazetteer;
+    this.party = party;
+  }
+
+  NamedPoints with(Party next) {
+    return new NamedPoints(points, gazetteer, isLocal, inUse, next);
   }
 
   @Override
@@ -49,36 +76,125 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
     return gazetteer;
   }
 
-  /**
-   * Looks up a town or an airport.
-   *
-   * @throws BadInput if several places have the name, or if the only one is not local and the name
-   *     has no qualifier; the message lists the candidates nearest to {@link #centres}
-   */
-  Optional<Position> findInGazetteer(String name) {
-    List<Landmark> found = name.isBlank() ? List.of() : gazetteer.find(name);
-    List<Position> positions = found.stream().map(Landmark::position).distinct().toList();
-    boolean isUnique = positions.size() == 1;
-    if (positions.isEmpty()
-        || (isUnique && (name.contains(",") || isLocal.test(positions.getFirst())))) {
-      return positions.stream().findFirst();
+  /** Returns the position of a text, which is parsed only the first time. */
+  Position resolve(String text, Function<String, Position> parser) {
+    Position position = resolvedTexts.get(text);
+    if (position == null) {
+      position = parser.apply(text);
+      if (resolvedTexts.size() < RESOLVED_TEXTS_MAX) {
+        resolvedTexts.put(text, position);
+      }
     }
+    return position;
+  }
+
+  List<Position> ownPointsNamed(String name) {
+    return party == null ? List.of() : party.points().apply(name);
+  }
+
+  /**
+   * Looks up a name in all sources.
+   *
+   * @param agreed the position that the terms give it, which hides the gazetteer
+   * @throws BadInput if the name is ambiguous or distant
+   */
+  Optional<Position> find(String name, Optional<Position> agreed) {
+    if (ownPointsNamed(name).isEmpty()) {
+      return agreed.or(() -> findInGazetteer(name));
+    }
+    return Optional.of(
+        chooseWithOwnPoints(
+            name,
+            agreed,
+            gazetteer.find(name).stream().filter(it -> isLocal.test(it.position())).toList()));
+  }
+
+  /** Looks up a name that the party's list has, or throws {@link BadInput} if it is ambiguous. */
+  Position chooseWithOwnPoints(String name, Optional<Position> agreed, List<Landmark> namesakes) {
+    List<Candidate> distinct = new ArrayList<>();
+    Stream.of(
+            agreed.stream().map(at -> candidateAt(at, "input.place-of-terms")),
+            ownPointsNamed(name).stream().map(at -> candidateAt(at, "input.place-of-list")),
+            namesakes.stream().filter(_ -> agreed.isEmpty()).map(this::candidateFor))
+        .flatMap(each -> each)
+        .forEach(next -> {
+          if (distinct.stream()
+              .allMatch(it -> it.position().distanceMm(next.position()) > SAME_PLACE_MM)) {
+            distinct.add(next);
+          }
+        });
+    return distinct.size() == 1
+        ? distinct.getFirst().position()
+        : findOnlyOneInArea(distinct).orElseThrow(() -> ambiguous(name, distinct));
+  }
+
+  private Optional<Position> findInGazetteer(String name) {
+    List<Landmark> found = name.isBlank() ? List.of() : gazetteer.find(name);
+    if (found.isEmpty()) {
+      return Optional.empty();
+    }
+    List<Candidate> candidates = found.stream().map(this::candidateFor).toList();
+    Position first = found.getFirst().position();
+    if (found.stream().anyMatch(each -> !each.position().equals(first))) {
+      return Optional.of(
+          findOnlyOneInArea(candidates).orElseThrow(() -> ambiguous(name, candidates)));
+    }
+    if (name.contains(",") || isIcaoCodeWithoutArea(name, found) || isLocal.test(first)) {
+      return Optional.of(first);
+    }
+    throw new BadInput("input.place-distant", name, describe(candidates));
+  }
+
+  /** No airport is distant from a line without an area. A code of three letters may be a beacon. */
+  private boolean isIcaoCodeWithoutArea(String name, List<Landmark> found) {
+    return party != null
+        && party.isInArea() == null
+        && found.stream().anyMatch(each -> TypedRoute.hasIcaoCode(each, name));
+  }
+
+  private boolean isInArea(Position position) {
+    Predicate<Position> area = party == null ? null : party.isInArea();
+    return area != null && area.test(position);
+  }
+
+  private Optional<Position> findOnlyOneInArea(List<Candidate> candidates) {
+    List<Position> inArea =
+        candidates.stream().map(Candidate::position).distinct().filter(this::isInArea).toList();
+    return inArea.size() == 1 ? Optional.of(inArea.getFirst()) : Optional.empty();
+  }
+
+  private Candidate candidateFor(Landmark place) {
+    return new Candidate(place.position(), () -> gazetteer.unambiguousText(place), place.title());
+  }
+
+  private static Candidate candidateAt(Position position, String sourceKey) {
+    return new Candidate(
+        position,
+        () -> TypedPosition.write(position).replaceAll("(\\.\\d+?)0+ ", "$1 "),
+        Sentence.of(sourceKey));
+  }
+
+  private BadInput ambiguous(String name, List<Candidate> candidates) {
+    return new BadInput("input.place-ambiguous", name, candidates.size(), describe(candidates));
+  }
+
+  /** Lists the places in the line's area first, and otherwise those nearest to {@link #centres}. */
+  private Sentence describe(List<Candidate> candidates) {
     List<Position> centres = centres();
-    List<Sentence> candidates =
-        found.stream()
-            .sorted(Comparator.comparingLong(place -> distanceToNearestMm(place, centres)))
+    return Sentence.join(
+        "; ",
+        candidates.stream()
+            .sorted(
+                Comparator.comparing((Candidate each) -> !isInArea(each.position()))
+                    .thenComparingLong(each -> distanceToNearestMm(each.position(), centres)))
             .limit(CANDIDATES_MAX)
-            .map(place ->
+            .map(each ->
                 Sentence.of(
                     "input.place-candidate",
-                    gazetteer.unambiguousText(place),
-                    place.title(),
-                    TypedPosition.readable(place.position())))
-            .toList();
-    Sentence list = Sentence.join("; ", candidates);
-    throw isUnique
-        ? new BadInput("input.place-distant", name, list)
-        : new BadInput("input.place-ambiguous", name, found.size(), list);
+                    each.text().get(),
+                    each.title(),
+                    TypedPosition.readable(each.position())))
+            .toList());
   }
 
   /** Returns the positions in use or, if there are none, the first named point. */
@@ -87,7 +203,7 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
     return used.isEmpty() && !isEmpty() ? List.of(getFirst().getValue()) : used;
   }
 
-  private static long distanceToNearestMm(Landmark place, List<Position> centres) {
-    return centres.stream().mapToLong(place.position()::distanceMm).min().orElse(0);
+  private static long distanceToNearestMm(Position place, List<Position> centres) {
+    return centres.stream().mapToLong(place::distanceMm).min().orElse(0);
   }
 }

@@ -3,6 +3,7 @@ package hotline.airspace.typed;
 import hotline.airspace.Position;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,11 @@ public interface PlaceDirectory {
 
   /** Returns a well-known town by which to describe the position, or empty if none is near. */
   Optional<Landmark> townNear(Position position);
+
+  /** Returns the elevation of the airport at a position, or empty if there is none. */
+  default OptionalInt airportElevationFtAt(Position position) {
+    return OptionalInt.empty();
+  }
 
   /** Returns a name with a country that denotes this place alone; coordinates if none does. */
   default String unambiguousText(Landmark place) {

@@ -93,9 +93,8 @@ public final class TypedBearing {
     if (found.size() > 1) {
       throw TypedPosition.ambiguousPositionError(name, found);
     }
-    return found.isEmpty() && points instanceof NamedPoints named
-        ? named.findInGazetteer(name)
-        : found.stream().findFirst();
+    Optional<Position> agreed = found.stream().findFirst();
+    return points instanceof NamedPoints named ? named.find(name, agreed) : agreed;
   }
 
   static BadInput unknownPointError(List<Map.Entry<String, Position>> points) {

@@ -129,7 +129,10 @@ public final class TypedRoute {
   public static TypedRoute read(List<String> texts, InputReader input) {
     List<String> names = new ArrayList<>();
     for (String text : texts.size() == 1 ? splitAtDashes(texts.getFirst(), input) : texts) {
-      names.addAll(isPosition(text, input) ? List.of(text) : splitIntoPointNames(text));
+      boolean isOnePoint =
+          Typed.of(() -> splitIntoPointNames(text)).equals(new Typed.Value<>(List.of(text)))
+              || isPosition(text, input);
+      names.addAll(isOnePoint ? List.of(text) : splitIntoPointNames(text));
       if (names.size() > POINTS_MAX) {
         break;
       }
@@ -138,7 +141,7 @@ public final class TypedRoute {
       throw new BadInput("input.impossible.route-points", POINTS_MAX);
     }
     if (isInFlightPlanStyle(texts)) {
-      requireKnownIdentifiers(names, input);
+      names = resolveIdentifiers(names, input);
     }
     List<Position> points = new ArrayList<>();
     for (String name : names) {
@@ -167,36 +170,63 @@ public final class TypedRoute {
    * #findIdentifier} does not know it.
    */
   public static void requireKnownIdentifiers(List<String> names, InputReader input) {
-    for (String name : names) {
-      if (IDENTIFIER_PATTERN.matcher(name.strip()).matches()
-          && findIdentifier(name.strip(), input).isEmpty()) {
-        throw new BadInput("input.route-fix", name.strip());
-      }
-    }
+    var _ = resolveIdentifiers(names, input);
   }
 
   /**
-   * Looks up a name of a flight plan among the named points and the four-letter ICAO codes of
-   * airports. It never finds a town or an IATA code.
+   * Replaces each name that has the form of a fix or a beacon with the result of {@link
+   * #findIdentifier}, or throws {@link BadInput} if there is none.
+   */
+  public static List<String> resolveIdentifiers(List<String> names, InputReader input) {
+    return names.stream()
+        .map(String::strip)
+        .map(name ->
+            IDENTIFIER_PATTERN.matcher(name).matches()
+                ? findIdentifier(name, input)
+                    .orElseThrow(() -> new BadInput("input.route-fix", name))
+                : name)
+        .toList();
+  }
+
+  /**
+   * Looks up a name of a flight plan among the named points, the party's own points and the
+   * four-letter ICAO codes of airports. It never finds a town or an IATA code.
    *
    * @return a text that {@link InputReader#position} reads as that place, wherever it lies
-   * @throws BadInput if several named points have the name
+   * @throws BadInput if several places have the name
    */
   public static Optional<String> findIdentifier(String name, InputReader input) {
-    if (TypedBearing.findNamedPoint(name, List.copyOf(input.points())).isPresent()) {
-      return Optional.of(name);
-    }
+    List<Landmark> airports =
+        input.gazetteer().filter(_ -> name.length() == 4).stream()
+            .flatMap(gazetteer -> gazetteer.find(name).stream())
+            .filter(place -> hasIcaoCode(place, name))
+            .limit(1)
+            .toList();
+    return findPoint(name, airports, input)
+        .or(() -> airports.stream().findFirst().map(it -> textOf(it, input)));
+  }
+
+  /** Works like {@link #findIdentifier}, for the name of a site that is not a listed airport. */
+  public static Optional<String> findSite(String name, InputReader input) {
+    return findPoint(name, List.of(), input);
+  }
+
+  private static Optional<String> findPoint(
+      String name, List<Landmark> airports, InputReader input) {
+    Optional<Position> agreed = TypedBearing.findNamedPoint(name, List.copyOf(input.points()));
+    return input.points() instanceof NamedPoints named && !named.ownPointsNamed(name).isEmpty()
+        ? Optional.of(TypedPosition.write(named.chooseWithOwnPoints(name, agreed, airports)))
+        : agreed.map(_ -> name);
+  }
+
+  private static String textOf(Landmark airport, InputReader input) {
+    return input.gazetteer().orElseThrow().unambiguousText(airport);
+  }
+
+  static boolean hasIcaoCode(Landmark place, String code) {
     // The gazetteer finds the airports of South Sudan by their present codes, but lists the former.
-    return input
-        .gazetteer()
-        .filter(_ -> name.length() == 4)
-        .flatMap(gazetteer ->
-            gazetteer.find(name).stream()
-                .filter(place ->
-                    place.code().equals(name)
-                        || (name.startsWith("HJ") && place.code().startsWith("HS")))
-                .findFirst()
-                .map(gazetteer::unambiguousText));
+    return code.length() == 4
+        && (place.code().equals(code) || (code.startsWith("HJ") && place.code().startsWith("HS")));
   }
 
   /** Splits {@code from A to B to C}, and {@code A to C via B}, into A, B and C. */
@@ -227,7 +257,7 @@ public final class TypedRoute {
   private static Optional<Position> findByNeighbours(
       List<String> names, int index, InputReader input) {
     String name = names.get(index);
-    if (name.length() > Typed.LENGTH_MAX || canParse(name, input)) {
+    if (name.length() > Typed.LENGTH_MAX || name.chars().anyMatch(Character::isDigit)) {
       return Optional.empty();
     }
     List<Position> namesakes =
@@ -235,8 +265,12 @@ public final class TypedRoute {
             .flatMap(each -> each.find(name).stream())
             .map(Landmark::position)
             .toList();
+    if (namesakes.size() < 2 || isNamedPoint(name, input)) {
+      return Optional.empty();
+    }
     List<Position> neighbours =
         names.subList(Math.max(0, index - 1), Math.min(names.size(), index + 2)).stream()
+            .filter(each -> !each.equals(name))
             .flatMap(each -> Typed.of(() -> input.position(each)).asOptional().stream())
             .toList();
     List<Position> near =
@@ -244,9 +278,11 @@ public final class TypedRoute {
             .filter(place ->
                 neighbours.stream().anyMatch(each -> each.distanceMm(place) <= NEIGHBOUR_RANGE_MM))
             .toList();
-    return namesakes.size() > 1 && near.equals(namesakes.subList(0, 1))
-        ? Optional.of(near.getFirst())
-        : Optional.empty();
+    return near.equals(namesakes.subList(0, 1)) ? Optional.of(near.getFirst()) : Optional.empty();
+  }
+
+  private static boolean isNamedPoint(String name, InputReader input) {
+    return Typed.of(() -> findSite(name, input).isPresent()).asOptional().orElse(true);
   }
 
   private static Position parsePoint(String name, int number, InputReader input) {

@@ -19,15 +19,22 @@ public final class DelimitedText {
 
   /** Reads the beginning of a text, which may end within a quoted field. */
   public static Grid readStart(String start, char separator) {
-    return read(start, separator, Long.MAX_VALUE, true);
+    return read(start, separator, new Grid.Budget(Long.MAX_VALUE), true);
   }
 
   /** Reads a whole text, or throws {@link BadInput}. */
   public static Grid readAll(String text, char separator, long heapBytesMax) {
-    return read(text, separator, heapBytesMax, false);
+    return read(text, separator, new Grid.Budget(heapBytesMax), false);
   }
 
-  private static Grid read(String text, char separator, long heapBytesMax, boolean mayBeTruncated) {
+  /** Reads a whole text that may have more rows than a day plan, or throws {@link BadInput}. */
+  public static Grid readList(String text, char separator, int rowsMax) {
+    return read(
+        text, separator, new Grid.Budget(Runtime.getRuntime().maxMemory() / 4, rowsMax), false);
+  }
+
+  private static Grid read(
+      String text, char separator, Grid.Budget budget, boolean mayBeTruncated) {
     CSVFormat format =
         CSVFormat.DEFAULT
             .builder()
@@ -37,7 +44,6 @@ public final class DelimitedText {
             .setTrailingData(true)
             .setLenientEof(mayBeTruncated)
             .get();
-    Grid.Budget budget = new Grid.Budget(heapBytesMax);
     List<Grid.Row> rows = new ArrayList<>();
     int number = 0;
     try (CSVParser parser = CSVParser.parse(text, format)) {

@@ -84,9 +84,16 @@ public record Grid(String name, boolean hidden, List<Row> rows, Set<Integer> hid
   /** Limits the number of rows and the heap that one file may use. */
   static final class Budget {
     private long heapBytesLeft;
-    private int rowsLeft = ROWS_MAX;
+    private int rowsLeft;
+    private final int rowsMax;
 
     Budget(long heapBytesMax) {
+      this(heapBytesMax, ROWS_MAX);
+    }
+
+    Budget(long heapBytesMax, int rowsMax) {
+      this.rowsMax = rowsMax;
+      rowsLeft = rowsMax;
       heapBytesLeft = heapBytesMax;
     }
 
@@ -98,7 +105,7 @@ public record Grid(String name, boolean hidden, List<Row> rows, Set<Integer> hid
     void charge(long heapBytes) {
       heapBytesLeft -= heapBytes;
       if (rowsLeft < 0 || heapBytesLeft < 0) {
-        throw new BadInput("spreadsheet.too-large", ROWS_MAX);
+        throw new BadInput("spreadsheet.too-large", rowsMax);
       }
     }
   }

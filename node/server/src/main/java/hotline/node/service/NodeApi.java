@@ -28,6 +28,7 @@ import hotline.api.query.Past;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PhraseReviewApi;
 import hotline.api.query.PlanApi;
+import hotline.api.query.PointApi;
 import hotline.api.query.PositionApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.query.ProximityApi;
@@ -448,6 +449,11 @@ public final class NodeApi implements LineApi {
   @Override
   public ImportApi imports() {
     return requireRequestService().imports;
+  }
+
+  @Override
+  public PointApi points() {
+    return requireRequestService().points;
   }
 
   @Override

@@ -17,6 +17,7 @@ import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Operation;
 import hotline.api.request.PlanRequest;
+import hotline.api.request.PointRequest;
 import hotline.api.request.PositionRequest;
 import hotline.api.request.ProximityRequest;
 import hotline.api.request.RecordRequest;
@@ -74,6 +75,7 @@ import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.OutlookService;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.plan.TakeOffService;
+import hotline.node.service.points.PointService;
 import hotline.node.service.record.OfflineTransferService;
 import hotline.node.service.status.UnrecordedStatementService;
 import hotline.node.service.terms.TermsSheetService;
@@ -136,6 +138,7 @@ public final class RequestService implements Closeable {
   final HealthService health;
   final FlightAttentionService flightAttention;
   final ImportService imports;
+  final PointService points;
   final KeyService keys;
   final PhraseReviews phraseReviews;
   final CaseworkService casework;
@@ -290,6 +293,7 @@ public final class RequestService implements Closeable {
                 guidance::previewWithKeepOuts,
                 services.conflicts),
             store.enteredFlights());
+    points = new PointService(context, context.pointStore(), imports);
     casework =
         new CaseworkService(
             context,
@@ -430,6 +434,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
       case PlanRequest plan -> planner.submit(plan);
+      case PointRequest change -> points.submit(change);
       case PositionRequest change -> watch.positions.submit(change);
       case ProximityRequest area -> watch.proximity.execute(area);
       case ReviewRequest.Sign review -> phraseReviews.submit(review);

@@ -155,6 +155,11 @@ final class SampleRequestBodies {
           Map.entry("post-evidence-bytes", "bytes"),
           Map.entry("post-stick", "file"),
           Map.entry("post-import", "file"),
+          Map.entry("post-import-remember", "{\"file\": \"00\", \"settings\": [\"point-WIL\"]}"),
+          Map.entry("post-points", "{\"name\": \"WIL\", \"position\": \"47N 8E\"}"),
+          Map.entry("post-points-stretches", "{\"name\": \"WIL G5 FRI\", \"via\": \"DCT\"}"),
+          Map.entry("post-points-remove", "{\"name\": \"WIL\"}"),
+          Map.entry("post-points-load", "file"),
           Map.entry("post-import-review", "{\"file\": \"00\"}"),
           Map.entry("post-import-declare", "{\"file\": \"00\", \"keys\": [\"k\"]}"),
           Map.entry(

@@ -61,9 +61,19 @@ public enum SortieSetting {
 
   /** Returns the question that a setting answers. The name must be that of a setting. */
   public static Sentence describe(String name) {
-    SortieSetting setting = named(name).orElseThrow();
-    String subject = name.substring(setting.nameFor("").length()).replace('-', ' ').strip();
-    return subject.isEmpty() ? Sentence.of(setting.key) : Sentence.of(setting.key, subject);
+    String key = named(name).orElseThrow().key;
+    String subject = subjectOf(name);
+    return subject.isEmpty() ? Sentence.of(key) : Sentence.of(key, subject);
+  }
+
+  /** Returns the subject in the name of a setting, or the empty string if it has none. */
+  public static String subjectOf(String name) {
+    return name.substring(named(name).orElseThrow().nameFor("").length()).replace('-', ' ').strip();
+  }
+
+  /** Returns whether the party's list of points can hold the value of a setting. */
+  public static boolean canBeRemembered(String name) {
+    return named(name).filter(each -> each == POINT || each == AIRWAY).isPresent();
   }
 
   /** Returns the name of the setting for a subject, which is empty if the setting has none. */

@@ -260,13 +260,11 @@ public record SortieText(List<Row> rows, Map<Item, String> options, boolean uses
       }
       indexes.add(names.size() - 1);
     }
-    if (usesDct) {
-      TypedRoute.requireKnownIdentifiers(names, input);
-    }
+    List<String> places = usesDct ? TypedRoute.resolveIdentifiers(names, input) : names;
     List<Position> points =
         names.size() == 1
-            ? List.of(input.position(names.getFirst()))
-            : TypedRoute.read(names, input).points();
+            ? List.of(input.position(places.getFirst()))
+            : TypedRoute.read(places, input).points();
     if (points.size() != names.size()) {
       throw new BadInput("input.sortie.brackets");
     }

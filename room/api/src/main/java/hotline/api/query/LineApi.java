@@ -73,6 +73,8 @@ public interface LineApi
 
   ImportApi imports();
 
+  PointApi points();
+
   KeyApi partyKeys();
 
   PhraseReviewApi phraseReviews();

@@ -20,6 +20,7 @@ public sealed interface Request
         MessageRequest,
         NoticeRequest,
         PlanRequest,
+        PointRequest,
         PositionRequest,
         ProximityRequest,
         RecordRequest,

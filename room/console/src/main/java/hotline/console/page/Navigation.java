@@ -58,7 +58,8 @@ public final class Navigation {
               new Entry("/flights", "menu.flights"),
               new Entry("/plan", "menu.plan"),
               new Entry("/notices/new", "flights.new", Right.SPEAK),
-              new Entry("/notices/import", "notices.import.title", Right.SPEAK)),
+              new Entry("/notices/import", "notices.import.title", Right.SPEAK),
+              new Entry("/points", "points.title")),
           new Tab(
               "menu.messages",
               new Entry("/messages", "menu.messages"),

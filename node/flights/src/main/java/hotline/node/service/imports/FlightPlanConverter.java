@@ -6,7 +6,6 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedDuration;
-import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.SortieSetting;
 import hotline.api.input.SortieText;
 import hotline.formats.AtsMessage;
@@ -14,6 +13,7 @@ import hotline.formats.FiledPlan;
 import hotline.formats.FiledPlan.Level;
 import hotline.formats.FiledPlan.Step;
 import hotline.node.base.Micros;
+import hotline.node.points.PointList;
 import hotline.safetynet.flight.MemberNames;
 import hotline.spreadsheet.ListedSortie;
 import hotline.text.BadInput;
@@ -61,14 +61,20 @@ final class FlightPlanConverter {
   private final SortieAnswers answers;
   private final InputReader input;
   private final SortieDraft draft;
+  private final PlanPlaces places;
 
   FlightPlanConverter(
-      AtsMessage message, SortieAnswers answers, InputReader input, SortieDraft draft) {
+      AtsMessage message,
+      SortieAnswers answers,
+      PointList list,
+      InputReader input,
+      SortieDraft draft) {
     this.message = message;
     this.answers = answers;
     this.input = input;
     this.draft = draft;
     plan = requireNonNull(message.plan());
+    places = new PlanPlaces(answers, list, input, draft);
   }
 
   /** Completes the draft, or adds its faults. It may also throw {@link BadInput}. */
@@ -93,6 +99,7 @@ final class FlightPlanConverter {
         new ListedSortie.Subject(
             message.departure(), message.destination(), day, message.offBlocks());
     draft.notes.addFirst(Sentence.of("filed.assumed", taxi, legs.margin, legs.width));
+    draft.notes.addAll(places.describeOrigins());
     if (plan.hasAlternates()) {
       draft.notes.add(Sentence.of("filed.alternates"));
     }
@@ -136,40 +143,11 @@ final class FlightPlanConverter {
     for (int i = 0; i < steps.size(); i++) {
       Step step = steps.get(i);
       List<Level> levels = levelsOf(step);
-      for (String place : placesOf(i)) {
+      for (String place : places.resolve(steps, i)) {
         points.add(new Point(place, input.position(place), step, levels));
       }
     }
     return points;
-  }
-
-  /** Returns the place of a point, or the bends of an airway. */
-  private List<String> placesOf(int index) {
-    Step step = plan.steps().get(index);
-    if (step.position() != null) {
-      return List.of(ImportedLegs.write(step.position()));
-    }
-    Optional<String> known = TypedRoute.findIdentifier(step.name(), input);
-    if (step.isAirway() && known.isEmpty()) {
-      String stretch =
-          String.join(
-              " ", plan.steps().subList(index - 1, index + 2).stream().map(Step::name).toList());
-      Optional<String> bends = answers.ask(SortieSetting.AIRWAY, stretch, List.of());
-      if (bends.isEmpty()) {
-        draft.refuse("filed.unknown-airway", step.name());
-      }
-      return SortieText.placesIn(bends.orElse(""));
-    }
-    // The officer can also correct a name that is known, such as a fix that is named like an
-    // airport.
-    Optional<String> place =
-        known.isEmpty()
-            ? answers.ask(SortieSetting.POINT, step.name(), List.of())
-            : answers.peek(SortieSetting.POINT, step.name()).or(() -> known);
-    if (place.isEmpty()) {
-      draft.refuse("filed.unknown-point", step.name());
-    }
-    return place.stream().toList();
   }
 
   private List<Level> levelsOf(Step step) {

@@ -3,6 +3,7 @@ package hotline.node.service.imports;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -14,7 +15,9 @@ import hotline.formats.UnsupportedFormats;
 import hotline.line.terms.Terms;
 import hotline.node.base.RequestMemory;
 import hotline.node.config.Disclosure;
+import hotline.node.config.TerrainConfig;
 import hotline.node.own.EnteredFlightStore;
+import hotline.node.points.PointList;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
 import hotline.record.merkle.Merkle;
@@ -28,8 +31,10 @@ import hotline.spreadsheet.Spreadsheet;
 import hotline.spreadsheet.SpreadsheetReview;
 import hotline.text.BadInput;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +46,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -126,10 +133,18 @@ public final class ImportService implements ImportApi {
     }
   }
 
-  /** What the reading of a sheet depends on. The period limits how long a reading is reused. */
-  private record ReadingKey(CachedFile file, Optional<Terms> terms, long period) {}
-
-  private static final long READING_LIFETIME_US = 60_000_000;
+  /**
+   * What the reading of a file depends on.
+   *
+   * @param period the day, which gives "tomorrow" its meaning, or the minute if the file leaves its
+   *     times to the clock
+   */
+  private record ReadingKey(
+      CachedFile file,
+      Optional<Terms> terms,
+      PointList points,
+      TerrainConfig terrain,
+      Instant period) {}
 
   /** The formats in which airspace is published, so that the party cannot simply move it. */
   private static final Set<String> RESERVATION_FORMATS = Set.of("NOTAM", "OpenAir");
@@ -225,12 +240,22 @@ public final class ImportService implements ImportApi {
     return review.decisions();
   }
 
+  private ReadingKey keyOf(CachedFile opened, ChronoUnit lifetime) {
+    return new ReadingKey(
+        opened,
+        context.terms(),
+        context.ownPoints(),
+        context.config().terrain(),
+        context.clock().instant().truncatedTo(lifetime));
+  }
+
   private SortieReview reviewSorties(CachedFile opened, RouteFile routes) {
+    ReadingKey key = keyOf(opened, routes.dependsOnClock() ? ChronoUnit.MINUTES : ChronoUnit.DAYS);
     SpreadsheetReview.Environment line = flights.environment();
-    var key = new ReadingKey(opened, context.terms(), line.input().nowUs() / READING_LIFETIME_US);
     Map.Entry<ReadingKey, SortieList> reading = lastSorties;
     if (reading == null || !reading.getKey().equals(key)) {
-      reading = Map.entry(key, RouteFileConverter.convert(routes, opened.settings(), line));
+      reading =
+          Map.entry(key, RouteFileConverter.convert(routes, opened.settings(), key.points(), line));
       lastSorties = reading;
     }
     return new SortieReview(reading.getValue(), line);
@@ -240,8 +265,8 @@ public final class ImportService implements ImportApi {
     if (opened.spreadsheet() == null) {
       throw new BadInput("spreadsheet.no-headings");
     }
+    ReadingKey key = keyOf(opened, ChronoUnit.DAYS);
     SpreadsheetReview.Environment line = flights.environment();
-    var key = new ReadingKey(opened, context.terms(), line.input().nowUs() / READING_LIFETIME_US);
     Map.Entry<ReadingKey, SheetReading> reading = lastReading;
     if (reading == null || !reading.getKey().equals(key)) {
       var mapping = new Mapping(opened.settings(), opened.savedNames());
@@ -412,6 +437,34 @@ public final class ImportService implements ImportApi {
     return isBroad == null && context.config().disclosure() == Disclosure.BROAD
         ? after.asBroad()
         : after;
+  }
+
+  /**
+   * Passes the points and stretches that were given for a file to a store, and then removes them
+   * from the file's settings, so that a later correction in the store applies to this file too.
+   *
+   * @param names the settings to pass on, or null for all that are points or stretches
+   * @throws BadInput if the file is gone, or lacks one of the named settings
+   */
+  public synchronized <T> T moveAnswers(
+      String id, @Nullable List<String> names, Function<Map<String, String>, T> store) {
+    CachedFile file = cachedFilesById.get(id);
+    if (file == null) {
+      throw new BadInput("import.file-gone");
+    }
+    Map<String, String> moved = new TreeMap<>(file.settings());
+    moved
+        .keySet()
+        .removeIf(
+            it -> !SortieSetting.canBeRemembered(it) || (names != null && !names.contains(it)));
+    if (names != null && !moved.keySet().containsAll(names)) {
+      throw new BadInput("points.no-answer");
+    }
+    T result = store.apply(moved);
+    Map<String, String> rest = new HashMap<>(file.settings());
+    rest.keySet().removeAll(moved.keySet());
+    cachedFilesById.put(id, file.withSettings(rest, file.savedNames()));
+    return result;
   }
 
   static String hashHex(byte[] bytes) {

@@ -9,6 +9,7 @@ import hotline.api.view.EnteredFlight;
 import hotline.formats.AtsMessage;
 import hotline.formats.GpxPath;
 import hotline.formats.RouteFile;
+import hotline.node.points.PointList;
 import hotline.spreadsheet.ListedSortie;
 import hotline.spreadsheet.ListedSortie.Action;
 import hotline.spreadsheet.SortieReview.SortieList;
@@ -27,17 +28,23 @@ import org.jspecify.annotations.Nullable;
  */
 final class RouteFileConverter {
   private final SpreadsheetReview.Environment line;
+  private final PointList points;
   private final SortieAnswers answers;
   private final List<ListedSortie> items = new ArrayList<>();
 
-  private RouteFileConverter(Map<String, String> settings, SpreadsheetReview.Environment line) {
+  private RouteFileConverter(
+      Map<String, String> settings, PointList points, SpreadsheetReview.Environment line) {
     this.line = line;
+    this.points = points;
     answers = new SortieAnswers(settings);
   }
 
   static SortieList convert(
-      RouteFile file, Map<String, String> settings, SpreadsheetReview.Environment line) {
-    var converter = new RouteFileConverter(settings, line);
+      RouteFile file,
+      Map<String, String> settings,
+      PointList points,
+      SpreadsheetReview.Environment line) {
+    var converter = new RouteFileConverter(settings, points, line);
     file.messages().forEach(converter::addMessage);
     file.paths().forEach(each -> converter.addPath(each, file));
     return new SortieList(
@@ -58,7 +65,7 @@ final class RouteFileConverter {
     draft.label = message.callSign();
     Optional.ofNullable(message.error()).ifPresent(draft.faults::add);
     if (message.plan() != null) {
-      var converter = new FlightPlanConverter(message, answers, line.input(), draft);
+      var converter = new FlightPlanConverter(message, answers, points, line.input(), draft);
       addSortie(message.line(), message.type(), draft, converter::convert, message.mentionsBroad());
       return;
     }

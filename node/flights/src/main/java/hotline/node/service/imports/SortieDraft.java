@@ -23,7 +23,10 @@ final class SortieDraft {
 
   /** Adds a fault, unless the item has it already. */
   void refuse(String key, Object... values) {
-    Sentence fault = Sentence.of(key, values);
+    refuse(Sentence.of(key, values));
+  }
+
+  void refuse(Sentence fault) {
     if (!faults.contains(fault)) {
       faults.add(fault);
     }

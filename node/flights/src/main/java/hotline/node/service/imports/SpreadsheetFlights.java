@@ -1,5 +1,7 @@
 package hotline.node.service.imports;
 
+import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -17,6 +19,7 @@ import hotline.line.notice.EndedNotice;
 import hotline.line.terms.Terms;
 import hotline.node.own.ImportedRowStore.SavedRow;
 import hotline.node.own.PrivateStore;
+import hotline.node.points.PointList;
 import hotline.node.service.common.LineArea;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
@@ -40,9 +43,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -87,17 +92,32 @@ public final class SpreadsheetFlights {
     try {
       // Without places in the terms, a party's own earlier flights would define the line's area.
       LineArea area = new LineArea(terms, List.of());
+      InputReader input = context.inputReader();
+      PointList points = context.ownPoints();
       return new SpreadsheetReview.Environment(
-          context.inputReader(),
+          input,
           terms.categories(),
           flights(all, queuedVersions),
           conflicts.conflicts(false),
           previews,
           area::warningIfFarFromArea,
-          route -> notices.readSortie(route, false));
+          route -> notices.readSortie(route, false),
+          place -> originOf(place, points, input));
     } catch (IOException e) {
       throw diskFailure(e);
     }
+  }
+
+  /** Describes the party's own point that a place names, also as a centre or with a bearing. */
+  private static Optional<Sentence> originOf(String place, PointList points, InputReader input) {
+    String name = place.replaceFirst("(?iu)^.* (?:around|from|of) ", "");
+    return Stream.of(place, name)
+        .filter(each -> !points.positionsOf(each).isEmpty())
+        .flatMap(each ->
+            Typed.of(() -> input.position(each)).asOptional().stream()
+                .flatMap(position -> points.findPoint(each, position).stream()))
+        .findFirst()
+        .map(point -> Sentence.of("points.used", point.name(), point.describeOrigin()));
   }
 
   private List<DeclaredFlight> flights(List<FlightViews.Notice> all, Map<EntityId, Long> queued)
@@ -179,12 +199,13 @@ public final class SpreadsheetFlights {
     List<RowDecision> chosen = new ArrayList<>();
     List<Request> requests = new ArrayList<>();
     Set<String> unchangedRows = new HashSet<>();
+    InputReader input = context.inputReader();
     for (RowDecision each : decisions.get()) {
       if (each.change() == RowChange.UNCHANGED) {
         unchangedRows.add(rowPart(each.key()));
       } else if (each.change() != RowChange.INVALID && selected.remove(each.key())) {
         chosen.add(each);
-        requests.add(each.request(context.inputReader()).orElseThrow());
+        requests.add(each.request(input).orElseThrow());
       }
     }
     if (keys.isEmpty() || !selected.stream().allMatch(k -> unchangedRows.contains(rowPart(k)))) {

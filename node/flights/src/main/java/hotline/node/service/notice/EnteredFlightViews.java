@@ -24,6 +24,7 @@ import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.PrivateStore;
+import hotline.node.points.PointList;
 import hotline.node.service.common.LongEdges;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.terms.TermsService;
@@ -60,7 +61,7 @@ final class EnteredFlightViews {
 
   private record Key(NoticeRef notice, long localShiftUs) {}
 
-  private record Cached(Terms terms, Optional<EnteredFlight> flight) {}
+  private record Cached(Terms terms, PointList points, Optional<EnteredFlight> flight) {}
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -84,9 +85,10 @@ final class EnteredFlightViews {
     }
     var key = new Key(notice, localShiftUs);
     Cached cached = cache.get(key);
-    if (cached == null || !cached.terms().equals(terms)) {
+    PointList points = context.ownPoints();
+    if (cached == null || !cached.terms().equals(terms) || !cached.points().equals(points)) {
       try {
-        cached = new Cached(terms, load(notice, localShiftUs, terms));
+        cached = new Cached(terms, points, load(notice, localShiftUs, terms));
       } catch (IOException e) {
         return Optional.empty();
       }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Approximates the geographical area that a line covers, in order to notice imported items and
@@ -27,7 +28,10 @@ public final class LineArea {
   private static final long NEAR_OWN_FLIGHT_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
   static final int SAMPLED_NOTICES_MAX = 50;
 
-  private final List<Circle> coveringCircles;
+  private final List<List<Position>> outlines;
+
+  /** Computed on first use, because most texts name no place. */
+  private volatile @Nullable List<Circle> coveringCircles;
 
   public LineArea(Terms terms, List<FlightViews.Notice> notices) {
     List<List<Position>> all = new ArrayList<>();
@@ -42,8 +46,29 @@ public final class LineArea {
           .map(FlightViews.Volume::outlineLatLngNanodegrees)
           .forEach(corners -> all.add(List.of(new Position(corners.get(0), corners.get(1)))));
     }
-    coveringCircles =
-        all.stream().filter(each -> !each.isEmpty()).map(LineArea::enclosingCircle).toList();
+    outlines = all.stream().filter(each -> !each.isEmpty()).toList();
+  }
+
+  private List<Circle> coveringCircles() {
+    List<Circle> circles = coveringCircles;
+    if (circles == null) {
+      circles = outlines.stream().map(LineArea::enclosingCircle).toList();
+      coveringCircles = circles;
+    }
+    return circles;
+  }
+
+  boolean isDefined() {
+    return !outlines.isEmpty();
+  }
+
+  List<Position> centres() {
+    return coveringCircles().stream().map(Circle::centre).toList();
+  }
+
+  /** Returns whether a place lies in or near a {@linkplain #isDefined defined} area. */
+  boolean contains(Position place) {
+    return distanceToAreaNm(place, 0) <= FAR_FROM_AREA_THRESHOLD_NM;
   }
 
   private static Circle enclosingCircle(List<Position> corners) {
@@ -65,11 +90,11 @@ public final class LineArea {
    * if the area is unknown, be a large city or lie near one of this party's flights.
    */
   boolean acceptsBareNameOf(Position place, Supplier<List<Position>> ownFlights) {
-    return coveringCircles.isEmpty()
+    return !isDefined()
         ? WorldGazetteer.isLargeCity(place)
             || ownFlights.get().stream()
                 .anyMatch(each -> each.distanceMm(place) <= NEAR_OWN_FLIGHT_MM)
-        : distanceToAreaNm(place, 0) <= FAR_FROM_AREA_THRESHOLD_NM;
+        : contains(place);
   }
 
   /** Returns a warning if the footprint lies far from the line's area. */
@@ -95,7 +120,7 @@ public final class LineArea {
   }
 
   private long distanceToAreaNm(Position centre, long radiusMm) {
-    return coveringCircles.stream()
+    return coveringCircles().stream()
             .mapToLong(place -> place.centre().distanceMm(centre) - place.radiusMm() - radiusMm)
             .min()
             .orElse(0)

@@ -14,6 +14,8 @@ import hotline.node.message.StatementText;
 import hotline.node.outbox.Outbox;
 import hotline.node.outbox.OutboxSender;
 import hotline.node.peer.PeerEndpoints;
+import hotline.node.points.PointList;
+import hotline.node.points.PointStore;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.follower.Follower;
 import hotline.node.record.host.Host;
@@ -60,8 +62,60 @@ public record ServiceContext(
     OfflineTransferStore stick,
     EarthSurface surface,
     KeepOutObstacles keepOuts,
-    RecordView view)
+    RecordView view,
+    PointStore pointStore)
     implements SigningContext, MessageContext {
+  /** Creates a context whose list of points is empty until a service loads it. */
+  public ServiceContext(
+      NodeConfig config,
+      Genesis genesis,
+      InstantSource clock,
+      Threads threads,
+      LocalRecord record,
+      Keyring keyring,
+      StatementService statements,
+      UrgentLane urgent,
+      MessageLedger ledger,
+      Outbox outbox,
+      OutboxSender sender,
+      Confirmations confirmations,
+      Warnings warnings,
+      ChangeCounter changes,
+      Optional<Host> host,
+      Optional<Follower> follower,
+      OfflineTransferStore stick,
+      EarthSurface surface,
+      KeepOutObstacles keepOuts,
+      RecordView view) {
+    this(
+        config,
+        genesis,
+        clock,
+        threads,
+        record,
+        keyring,
+        statements,
+        urgent,
+        ledger,
+        outbox,
+        sender,
+        confirmations,
+        warnings,
+        changes,
+        host,
+        follower,
+        stick,
+        surface,
+        keepOuts,
+        view,
+        new PointStore(config.data()));
+  }
+
+  @Override
+  public PointList ownPoints() {
+    return pointStore.current();
+  }
+
   /** Returns a copy of this context in which queries see the line as it was at a past instant. */
   public ServiceContext at(Instant at, PastStates pastStates) throws IOException {
     return new ServiceContext(
@@ -84,7 +138,8 @@ public record ServiceContext(
         stick,
         surface,
         KeepOutObstacles.NONE,
-        view.asOf(at, pastStates));
+        view.asOf(at, pastStates),
+        pointStore);
   }
 
   /** Returns the latest checkpoint of a log that has enough cosignatures to be confirmed. */

@@ -16,6 +16,7 @@ import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.config.NodeConfig;
+import hotline.node.points.PointList;
 import hotline.node.record.keys.Keyring;
 import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.record.statement.Statement;
@@ -46,6 +47,9 @@ public interface ViewContext {
 
   /** Returns the keep-outs that obstruct now. A replay has none. */
   KeepOutObstacles keepOuts();
+
+  /** Returns the party's own points. The list is empty while the record is closed. */
+  PointList ownPoints();
 
   /** Returns the record as it is now or, in a replay, as it was at a past instant. */
   RecordView view();
@@ -120,16 +124,20 @@ public interface ViewContext {
       points.add(Map.entry(point.title(), point.position()));
     }
     long marginFeet = terms.map(known -> known.separation().datumMarginFt()).orElse(0L);
+    Optional<LineArea> area = terms.map(known -> new LineArea(known, List.of()));
+    Optional<LineArea> definedArea = area.filter(LineArea::isDefined);
     return new InputReader(Micros.fromInstant(clock().instant()), points, marginFeet)
         .withGazetteer(
             WorldGazetteer.INSTANCE,
             place ->
-                terms
-                    .filter(known ->
-                        new LineArea(known, List.of())
-                            .acceptsBareNameOf(place, this::ownFlightPositions))
+                area.filter(it -> it.acceptsBareNameOf(place, this::ownFlightPositions))
                     .isPresent(),
-            this::ownFlightPositions);
+            () -> {
+              List<Position> flights = ownFlightPositions();
+              return flights.isEmpty() ? area.map(LineArea::centres).orElse(flights) : flights;
+            })
+        .withOwnPoints(
+            ownPoints()::positionsOf, definedArea.isEmpty() ? null : definedArea.get()::contains);
   }
 
   /** Returns roughly where some of this party's flights begin and end. */

@@ -31,6 +31,7 @@ final class ScopeTable {
       /take-offs /notices/*/take-off
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
+      /points /points/csv
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement

@@ -1,0 +1,109 @@
+package hotline.node.points;
+
+import static java.util.Objects.requireNonNull;
+
+import hotline.airspace.Position;
+import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
+import hotline.airspace.typed.TypedPosition;
+import hotline.airspace.typed.TypedRoute;
+import hotline.api.input.SortieText;
+import hotline.api.query.PointApi;
+import hotline.api.query.PointApi.PointSource;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A named point, or a stretch of airway between two points. The node stores this record as JSON, so
+ * its components must not be renamed.
+ *
+ * @param name for a stretch, its first point, its airway and its last point, as in {@code WIL G5
+ *     FRI}
+ * @param positions the position of a point, or the bends of a stretch, which may have none
+ */
+public record ListedPlace(
+    String name, boolean isStretch, List<Position> positions, PointSource source, Instant changed) {
+  private static final int BENDS_MAX = 40;
+  private static final int QUOTED_LENGTH_MAX = 60;
+
+  /** The first character keeps a spreadsheet from taking an exported name for a formula. */
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}\\d][\\p{L}\\p{M}\\d .'’_/()-]{0,59}");
+
+  private static final Pattern STRETCH_NAME = Pattern.compile("[A-Z\\d]+(?: [A-Z\\d]+){2,6}");
+
+  public ListedPlace {
+    positions = List.copyOf(positions);
+    requireNonNull(name);
+    requireNonNull(source);
+    requireNonNull(changed);
+    if (!isStretch && positions.size() != 1) {
+      throw new IllegalArgumentException("a point has one position");
+    }
+  }
+
+  /** Returns a point, or throws {@link BadInput} if a route could not contain its name. */
+  public static ListedPlace point(String name, Position position, PointSource source, Instant now) {
+    String plain = name.strip().replaceAll("\\s+", " ");
+    if (!NAME.matcher(plain).matches()
+        || !SortieText.placesIn(plain).equals(List.of(plain))
+        || TypedPosition.read(plain).asOptional().isPresent()) {
+      throw new BadInput("points.name", quote(plain));
+    }
+    if (position.equals(new Position(0, 0))) {
+      throw new BadInput("points.zero");
+    }
+    return new ListedPlace(plain, false, List.of(position), source, now);
+  }
+
+  /**
+   * Returns a stretch, or throws {@link BadInput}.
+   *
+   * @param via its bends, joined by {@code to}, or {@value PointApi#STRAIGHT}
+   */
+  public static ListedPlace stretch(
+      String name, String via, InputReader input, PointSource source, Instant now) {
+    String plain = Typed.plain(name);
+    if (!NAME.matcher(plain).matches() || !STRETCH_NAME.matcher(plain).matches()) {
+      throw new BadInput("points.stretch-name", quote(plain));
+    }
+    List<String> bends = SortieText.placesIn(via.replace(";", " to "));
+    if (bends.size() > BENDS_MAX
+        || (bends.isEmpty() && !via.strip().equalsIgnoreCase(PointApi.STRAIGHT))) {
+      throw new BadInput("points.bends", BENDS_MAX);
+    }
+    return new ListedPlace(
+        plain,
+        true,
+        TypedRoute.resolveIdentifiers(bends, input).stream().map(input::position).toList(),
+        source,
+        now);
+  }
+
+  private static String quote(String name) {
+    return name.length() > QUOTED_LENGTH_MAX ? name.substring(0, QUOTED_LENGTH_MAX) + "…" : name;
+  }
+
+  /** Returns the position or the bends as they can be typed. */
+  public String text() {
+    return positions.isEmpty()
+        ? PointApi.STRAIGHT
+        : positions.stream()
+            .map(each -> TypedPosition.write(each).replaceAll("(\\.\\d+?)0+ ", "$1 "))
+            .collect(Collectors.joining(" to "));
+  }
+
+  /** Says how and when the entry came into the list. */
+  public Sentence describeOrigin() {
+    return Sentence.of(
+        "points.origin",
+        Sentence.displayNameOf("points.source", source),
+        LocalDate.ofInstant(changed, ZoneOffset.UTC).toString());
+  }
+}

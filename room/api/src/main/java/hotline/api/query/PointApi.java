@@ -1,0 +1,58 @@
+package hotline.api.query;
+
+import hotline.api.view.traffic.EncounterViews;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Queries of the party's private list of named points and stretches of airway. A list that cannot
+ * be read causes a {@code RefusedException}.
+ */
+public interface PointApi {
+  int POINTS_MAX = 20_000;
+  int FILE_BYTES_MAX = 8 << 20;
+
+  /** The course of a stretch that has no bend. */
+  String STRAIGHT = "DCT";
+
+  /** Returns some entries of the list, in the order of their names. */
+  @Query(value = "/points", summary = "This party's own points and stretches of airway")
+  PointPage listedPoints(
+      @QueryParameter("Only the entries whose names contain this text") String find,
+      @QueryParameter(
+              value = "How many entries to skip (default 0)",
+              min = 0,
+              max = 1_000_000,
+              defaultValue = 0)
+          int offset,
+      @QueryParameter("Maximum number of results, from 1 to 1,000 (default 100)") int limit);
+
+  /** Returns the whole list as a table that can be loaded again. */
+  @Query(
+      value = "/points/csv",
+      summary = "This party's own points and stretches of airway, as a table",
+      media = EncounterViews.CSV_MEDIA_TYPE)
+  byte[] exportPoints();
+
+  /** How an entry came into the list. */
+  enum PointSource {
+    TYPED,
+    REVIEW,
+    FILE
+  }
+
+  /**
+   * A part of the list.
+   *
+   * @param count the number of entries that match, on all pages
+   */
+  record PointPage(int count, List<ListedPoint> points) {}
+
+  /**
+   * A point, or a stretch of airway.
+   *
+   * @param text the position of a point or the bends of a stretch, as they can be typed
+   */
+  record ListedPoint(
+      String name, boolean stretch, String text, PointSource source, Instant changed) {}
+}

@@ -1,0 +1,67 @@
+package hotline.api.request;
+
+import hotline.api.query.PointApi;
+import hotline.api.request.InForm.Quantity;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Requests that change the party's private list of points and stretches of airway. They send
+ * nothing to other parties, and move no declared flight. An entry replaces all others of its name.
+ */
+public sealed interface PointRequest extends Request {
+  /** Adds or corrects a point. */
+  @Operation(
+      path = "/points",
+      summary = "Add or correct one of this party's points",
+      right = Right.SPEAK)
+  record Save(
+      @InForm(as = Quantity.WORDS) String name, @InForm(as = Quantity.PLACE) String position)
+      implements PointRequest {}
+
+  /**
+   * Adds or corrects a stretch of airway.
+   *
+   * @param name the first point, the airway and the last point, as in {@code WIL G5 FRI}
+   * @param via the bends, joined by {@code to}, or {@value PointApi#STRAIGHT}
+   */
+  @Operation(
+      path = "/points/stretches",
+      summary = "Add or correct a stretch of airway",
+      right = Right.SPEAK)
+  record SaveStretch(
+      @InForm(as = Quantity.WORDS) String name, @InForm(as = Quantity.WORDS) String via)
+      implements PointRequest {}
+
+  /** Removes all entries of a name. */
+  @Operation(
+      path = "/points/remove",
+      summary = "Remove a point or a stretch of airway",
+      right = Right.SPEAK)
+  record Remove(String name) implements PointRequest {}
+
+  /** Adds the entries of a CSV or GPX file. If one of them is invalid, nothing is changed. */
+  @Operation(
+      path = "/points/load",
+      summary = "Load points from a CSV or GPX file",
+      right = Right.SPEAK,
+      bytesMax = PointApi.FILE_BYTES_MAX)
+  record Load(
+      byte[] bytes,
+      @InQuery("Whether to remove the entries that earlier files brought, and this one lacks")
+          @Nullable Boolean replace)
+      implements PointRequest {}
+
+  /**
+   * Moves answers of an import's review into the list.
+   *
+   * @param file the id of the imported file
+   * @param settings the names of the answers, such as {@code point-WIL}; null for all points and
+   *     stretches
+   */
+  @Operation(
+      path = "/import/remember",
+      summary = "Add the points and stretches that were given in a review to this party's list",
+      right = Right.SPEAK)
+  record Remember(String file, @Nullable List<String> settings) implements PointRequest {}
+}

@@ -1,0 +1,88 @@
+package hotline.console.notice;
+
+import hotline.api.RefusedException;
+import hotline.api.Reply;
+import hotline.api.input.TypedInput;
+import hotline.api.page.Pages;
+import hotline.api.query.LineApi;
+import hotline.api.query.PointApi.ListedPoint;
+import hotline.api.request.PointRequest;
+import hotline.console.page.FormResponse;
+import hotline.console.page.FormResult;
+import hotline.console.page.PageContext;
+import hotline.text.Sentence;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data for the page that lists and corrects the party's own points.
+ *
+ * @param count the number of entries that match the search, on all pages
+ * @param problem why the list cannot be read, or null
+ */
+public record PointPage(
+    List<ListedPoint> points, int count, String find, int offset, @Nullable Sentence problem) {
+  public static final String PATH = "/points";
+  public static final String CSV_PATH = "/points/points.csv";
+
+  /** The name of the boxes in a review whose answers are to be remembered. */
+  public static final String REMEMBER_FIELD = "remember";
+
+  private static final int ROWS_PER_PAGE = 50;
+
+  public static PointPage of(PageContext page) {
+    String find = page.submittedValue("find");
+    int offset =
+        Math.clamp(
+            TypedInput.tryParseInteger(page.submittedValue("skip")).orElse(0L), 0, 1_000_000);
+    try {
+      var found = page.api().points().listedPoints(find, offset, ROWS_PER_PAGE);
+      return new PointPage(found.points(), found.count(), find, offset, null);
+    } catch (RefusedException e) {
+      return new PointPage(List.of(), 0, find, 0, e.reply().sentence());
+    }
+  }
+
+  /** Returns the URL of the next page, or null if this is the last. */
+  public @Nullable String nextUrl() {
+    return offset + points.size() < count ? urlOf(offset + points.size()) : null;
+  }
+
+  /** Returns the URL at which the form holds an entry of this page. */
+  public String correctionUrl(ListedPoint point) {
+    return urlOf(offset) + "&correct=" + points.indexOf(point);
+  }
+
+  /** Returns the entry of one kind that the officer has chosen to correct, or null. */
+  public @Nullable ListedPoint chosen(PageContext page, boolean isStretch) {
+    return TypedInput.tryParseInteger(page.submittedValue("correct"))
+        .filter(index -> index >= 0 && index < points.size())
+        .map(index -> points.get(index.intValue()))
+        .filter(point -> point.stretch() == isStretch)
+        .orElse(null);
+  }
+
+  private String urlOf(int skipped) {
+    return PATH + "?skip=" + skipped + "&find=" + URLEncoder.encode(find, StandardCharsets.UTF_8);
+  }
+
+  /** Handles a form of the import page, and then remembers the answers that were ticked in it. */
+  public static FormResponse handleImportForm(LineApi api, Pages.Request form) {
+    FormResponse response = ImportPage.handleForm(api, form);
+    List<String> ticked =
+        form.form().getOrDefault(REMEMBER_FIELD, List.of()).stream()
+            .filter(name -> !form.formField("map-" + name).isBlank())
+            .toList();
+    if (ticked.isEmpty() || !response.result().isPreview()) {
+      return response;
+    }
+    Reply reply = api.submit(new PointRequest.Remember(form.formField("id"), ticked));
+    return new FormResponse(
+        reply.done()
+            ? FormResult.preview(response.result().sentence().followedBy(reply.sentence()))
+            : FormResult.of(reply),
+        ImportPage.PAGE_PATH);
+  }
+}
