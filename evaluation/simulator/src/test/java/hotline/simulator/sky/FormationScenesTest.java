@@ -8,7 +8,6 @@ import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -168,15 +167,9 @@ class FormationScenesTest extends TwoPartyScenes {
 
   /** Which feeds show the aircraft after ADS-B has identified them. */
   enum Cover {
-    ONE_RADAR(RADAR),
-    ADSB_AND_RADAR(ADSB, RADAR),
-    ADSB_AND_TWO_RADARS(ADSB, RADAR, SECOND_RADAR);
-
-    private final Set<SceneFeed> feeds;
-
-    Cover(SceneFeed... feeds) {
-      this.feeds = Set.of(feeds);
-    }
+    ONE_RADAR,
+    ADSB_AND_RADAR,
+    ADSB_AND_TWO_RADARS
   }
 
   /**
@@ -184,7 +177,12 @@ class FormationScenesTest extends TwoPartyScenes {
    * receivers. Each receiver climbs late from 1,000 ft below, and reaches its tanker at 126 s.
    */
   private List<SceneAircraft> launchReceivers(Cover cover, int overtakeKnots) {
-    SceneFeed[] feeds = cover.feeds.toArray(SceneFeed[]::new);
+    SceneFeed[] feeds =
+        switch (cover) {
+          case ONE_RADAR -> new SceneFeed[] {RADAR};
+          case ADSB_AND_RADAR -> new SceneFeed[] {ADSB, RADAR};
+          case ADSB_AND_TWO_RADARS -> new SceneFeed[] {ADSB, RADAR, SECOND_RADAR};
+        };
     List<SceneAircraft> receivers = new ArrayList<>();
     for (int i = 0; i < TANKERS; i++) {
       var tanker = scene.aircraft("SHELL" + i, 10 * i - 45, 0).flies(0, 280, 25_000);
