@@ -75,7 +75,11 @@
         @template.part.hidden(apply, "answers", NoticePage.openConflictMessageId(selected.row().conflicts()))
         @template.part.hidden(apply, "feet", move.feet())
         @template.part.hidden(apply, "seconds", move.seconds())
-        @if(selected.hasStarted())@template.part.hidden(apply, "onlyIfClear", "yes")@endif
+        @if(selected.hasStarted())
+          @template.part.hidden(apply, "onlyIfClear", "yes")
+        @elseif(outlook.chosen().finding() == Finding.CONFLICT)
+          @template.part.hidden(apply, "partial", "yes")
+        @endif
         <button class="btn go" formaction="${apply.action() + "#flight-" + entity}">${page.text("side.apply")}</button>
       `)
     </div>

@@ -64,6 +64,7 @@
       @endif
       @template.plan.locks(page, notice)
     `)
+    @template.takeoff.time(page, notice)
     @template.traffic.flownBy(page, notice)
   </div>
 @endif

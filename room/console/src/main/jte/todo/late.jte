@@ -17,6 +17,7 @@
 @if(!flight.ownFlights().isEmpty())
 <p><b>${page.text("todo.late.own", page.localise(flight.ownFlights().stream().map(each -> FlightText.link(page, each, each)).toList()))}</b></p>
 @endif
+@if(flight.cautions() != null)@for(var caution : flight.cautions())<p>${page.localise(caution)}</p>@endfor@endif
 @if(!flight.followers().isEmpty())
 <p>${page.text("todo.late.with-followers", page.localise(flight.followers().stream().map(each -> FlightText.link(page, each, each)).toList()))}</p>
 @endif

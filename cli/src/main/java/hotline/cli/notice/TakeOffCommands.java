@@ -18,8 +18,10 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code hotline notice} commands for a flight that is about to take off. */
@@ -76,7 +78,11 @@ abstract class TakeOffCommands extends GuidanceCommands {
       @Mixin VersionOption version,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
-      @Mixin MoveOptions move) {
+      @Mixin MoveOptions move,
+      @Option(
+              names = "--partial",
+              description = "Accept a change that ends only some of the flight's conflicts.")
+          boolean partial) {
     if (!move.isGiven()) {
       throw node.usageError("Give --feet, --seconds or both.");
     }
@@ -86,7 +92,8 @@ abstract class TakeOffCommands extends GuidanceCommands {
             move.feet,
             move.seconds,
             null,
-            version.expectedVersion));
+            version.expectedVersion,
+            partial ? true : null));
   }
 
   @Command(
@@ -103,6 +110,37 @@ abstract class TakeOffCommands extends GuidanceCommands {
             NoticeCommand.findNotice(line, reference).entity(),
             RequestEnumParser.parse(TakeOffChoice.class, choice),
             null));
+  }
+
+  @Command(
+      name = "took-off",
+      footer = "hotline notice took-off --data north N-GR7SJ 1206Z",
+      description =
+          "Shows, corrects or retracts the time at which a flight has taken off. Nothing is sent.")
+  int tookOff(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(
+              paramLabel = "TIME",
+              arity = "0..1",
+              description = "The time of the take-off, or \"none\" to retract it.")
+          @Nullable String time) {
+    if (time != null) {
+      return node.submit(line ->
+          new NoticeRequest.CorrectTakeOff(
+              NoticeCommand.findNotice(line, reference).entity(),
+              time.equals("none") ? null : time));
+    }
+    return node.queryAndPrint(
+        line ->
+            line.departures().takenOff(NoticeCommand.findNotice(line, reference).entity()).stream()
+                .toList(),
+        (output, times) ->
+            output.printLine(
+                times.isEmpty()
+                    ? "No take-off is known."
+                    : QuantityText.formatTime(times.getFirst().at(), Instant.now())));
   }
 
   @Command(

@@ -10,6 +10,7 @@ import hotline.planner.LevelChange;
 import hotline.text.BadInput;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -277,22 +278,26 @@ public record FlightAirspace(
    */
   public Optional<FlightAirspace> movedInFlight(
       Displacement move, long nowUs, long clearedByUs, long delayUs) {
-    UnaryOperator<List<ExactVolume>> way =
-        volumes ->
+    BiFunction<List<ExactVolume>, Long, Stream<ExactVolume>> way =
+        (volumes, lateUs) ->
             LevelChange.blocks(
                     PlannerFlights.toFlightVolumes(volumes),
                     move,
-                    nowUs,
-                    clearedByUs,
+                    nowUs - lateUs,
+                    clearedByUs - lateUs,
                     slowestFeetPerMinute())
                 .stream()
-                .map(block -> new ExactVolume(block, null))
-                .toList();
-    return moved(move, nowUs - delayUs)
+                .map(block -> new ExactVolume(block, null));
+    // The aircraft changes its level at the place that it has really reached. Those blocks have the
+    // times of the route, so that they follow when the flight is shifted by its delay.
+    List<ExactVolume> flownWay =
+        Stream.of(0L, delayUs).distinct().flatMap(us -> way.apply(flown.volumes(), us)).toList();
+    List<ExactVolume> declaredWay = isBroad() ? way.apply(declared, 0L).toList() : flownWay;
+    return moved(move, nowUs - Math.max(0, delayUs))
         .map(moved ->
             new FlightAirspace(
-                Stream.concat(moved.declared.stream(), way.apply(declared).stream()).toList(),
-                moved.flown.followedBy(way.apply(flown.volumes())),
+                Stream.concat(moved.declared.stream(), declaredWay.stream()).toList(),
+                moved.flown.followedBy(flownWay),
                 form,
                 localShiftUs));
   }

@@ -1,21 +1,15 @@
 package hotline.flight;
 
 import hotline.airspace.AgreedMinima;
-import hotline.airspace.DeclaredVolume;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
-import hotline.line.commitment.ExactVolume;
-import java.util.ArrayList;
-import java.util.Collection;
+import hotline.line.base.NoticeRef;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Set;
 
 /**
- * One of this party's flights at the time at which it is really flown, prepared for comparison with
- * the party's other flights. Two flights <em>meet</em> if their routes conflict under the agreed
- * minima. This class is immutable and thread-safe.
+ * One of this party's flights with the time at which it is really flown, prepared for comparison
+ * with {@link KnownTraffic}. This class is immutable and thread-safe.
  */
 public final class FlownFlight {
   /**
@@ -34,91 +28,83 @@ public final class FlownFlight {
     }
   }
 
-  /** A conflict with another flight of this party, and the next period in which it is possible. */
-  public record Meeting(EntityId other, TimeInterval times) {}
-
-  private final EntityId id;
+  private final NoticeRef ref;
+  private final FlightAirspace airspace;
+  private final Timing timing;
   private final Company company;
   private final AgreedMinima minima;
-  private final List<DeclaredVolume> volumes;
   private final TimeInterval times;
+  final LocatedVolumes route;
+  final LocatedVolumes declared;
 
-  /** Creates a flight from at least one volume. */
-  public FlownFlight(EntityId id, List<ExactVolume> route, Company company, AgreedMinima minima) {
-    this.id = id;
+  /** Creates a flight whose airspace has at least one volume. */
+  public FlownFlight(
+      NoticeRef ref, FlightAirspace airspace, Timing timing, Company company, AgreedMinima minima) {
+    this.ref = ref;
+    this.airspace = airspace;
+    this.timing = timing;
     this.company = company;
     this.minima = minima;
-    volumes = route.stream().map(each -> each.under(minima)).toList();
-    times = GridBlocks.spanOf(route);
+    route = new LocatedVolumes(airspace.flown().volumes(), minima);
+    declared = airspace.isBroad() ? new LocatedVolumes(airspace.declared(), minima) : route;
+    // A path includes its last instant.
+    TimeInterval span = GridBlocks.spanOf(airspace.flown().volumes());
+    times =
+        new Timing(Math.min(0, timing.earliestUs()), Math.max(0, timing.latestUs()) + 1)
+            .applyTo(span);
+  }
+
+  public NoticeRef ref() {
+    return ref;
   }
 
   public EntityId id() {
-    return id;
+    return ref.entity();
   }
 
+  public FlightAirspace airspace() {
+    return airspace;
+  }
+
+  public Timing timing() {
+    return timing;
+  }
+
+  /** Returns the delay at which the planner compares this flight with the party's others. */
+  public long delayUs() {
+    return timing.earliestUs();
+  }
+
+  /** Returns the period that contains the route at its declared and at its real time. */
   public TimeInterval times() {
     return times;
   }
 
-  /** Returns this flight on another route, such as its own after a shift or a move. */
-  public FlownFlight along(List<ExactVolume> route) {
-    return new FlownFlight(id, route, company, minima);
+  /** Returns this flight with other volumes, such as its own after a move. */
+  public FlownFlight with(FlightAirspace next) {
+    return with(next, timing);
   }
 
-  /**
-   * Returns the meetings with other flights that have not ended, the earliest first. Members of its
-   * formation and intended meetings are left out, and so is this flight if it is among the others.
-   */
-  public List<Meeting> meetingsWith(Collection<FlownFlight> others, long nowUs) {
-    List<Meeting> meetings = new ArrayList<>();
-    for (FlownFlight other : others) {
-      if (!isMeantToMeet(other)) {
-        conflictsWith(other).stream()
-            .filter(each -> each.endUs() > nowUs)
-            .findFirst()
-            .ifPresent(next -> meetings.add(new Meeting(other.id, next)));
-      }
-    }
-    meetings.sort(Comparator.comparingLong(each -> each.times.startUs()));
-    return meetings;
+  public FlownFlight with(FlightAirspace next, Timing nextTiming) {
+    return new FlownFlight(ref, next, nextTiming, company, minima);
+  }
+
+  /** Returns this flight as another party can know it. The delay of a broad flight is secret. */
+  public FlownFlight withoutRoute() {
+    return airspace.isBroad() ? with(airspace.withoutRoute(), Timing.DECLARED) : this;
   }
 
   /** Returns whether the two flights may meet, or are the same flight. */
   public boolean isExemptFrom(FlownFlight other) {
-    return id.equals(other.id)
-        || company.intended.contains(other.id)
+    return fliesWith(other) || isMeantToMeet(other);
+  }
+
+  boolean fliesWith(FlownFlight other) {
+    return id().equals(other.id())
         || !Collections.disjoint(company.callSigns, other.company.callSigns);
   }
 
   boolean isMeantToMeet(FlownFlight other) {
-    return company.intended.contains(other.id);
-  }
-
-  /** Returns the separate periods of conflict with another flight, unless they fly together. */
-  List<TimeInterval> conflictsWith(FlownFlight other) {
-    if (!times.overlaps(other.times)
-        || id.equals(other.id)
-        || !Collections.disjoint(company.callSigns, other.company.callSigns)) {
-      return List.of();
-    }
-    List<TimeInterval> found = new ArrayList<>();
-    for (DeclaredVolume own : volumes) {
-      for (DeclaredVolume each : other.volumes) {
-        if (own.conflictsWith(each)) {
-          own.times().common(each.times()).ifPresent(found::add);
-        }
-      }
-    }
-    found.sort(Comparator.comparingLong(TimeInterval::startUs));
-    List<TimeInterval> periods = new ArrayList<>();
-    for (TimeInterval each : found) {
-      if (!periods.isEmpty() && each.startUs() <= periods.getLast().endUs()) {
-        TimeInterval last = periods.removeLast();
-        periods.add(new TimeInterval(last.startUs(), Math.max(last.endUs(), each.endUs())));
-      } else {
-        periods.add(each);
-      }
-    }
-    return periods;
+    return company.intended.contains(other.id());
   }
 }

@@ -1,5 +1,9 @@
 package hotline.flight;
 
+import hotline.airspace.Circle;
+import hotline.airspace.FlightPath;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
 import java.util.List;
@@ -63,6 +67,20 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int
   /** Returns when the route begins, which for a sortie is its take-off. It must not be empty. */
   public long startUs() {
     return sortie == null ? GridBlocks.spanOf(volumes).startUs() : sortie.startUs();
+  }
+
+  /** Returns a place at which the route begins. It must not be empty. */
+  public Position origin() {
+    if (sortie != null) {
+      return sortie.origin();
+    }
+    FlightPath path = volumes.getFirst().path();
+    return path != null
+        ? path.points().getFirst().position()
+        : switch (volumes.getFirst().volume().footprint()) {
+          case Circle circle -> circle.centre();
+          case Outline outline -> outline.vertices().getFirst();
+        };
   }
 
   /** Returns the route at another time, or empty if that is out of range. */

@@ -36,7 +36,7 @@ public final class MeetingTable {
     for (FlownFlight each : next) {
       if (!flights.contains(each)) {
         for (FlownFlight other : compared) {
-          List<TimeInterval> periods = each.conflictsWith(other);
+          List<TimeInterval> periods = KnownTraffic.meetingsOf(each, other);
           if (!periods.isEmpty()) {
             boolean isFirst = each.id().compareTo(other.id()) < 0;
             found.add(isFirst ? new Pair(each, other, periods) : new Pair(other, each, periods));

@@ -70,7 +70,9 @@ public final class PlannerFlights {
       MoveConstraints constraints) {
     OptionalLong airborneAtUs = constraints.airborneAtUs();
     long fromUs =
-        airborneAtUs.isPresent() ? airborneAtUs.getAsLong() - delayUs : Sortie.BEFORE_FLIGHT_US;
+        airborneAtUs.isPresent()
+            ? airborneAtUs.getAsLong() - Math.max(0, delayUs)
+            : Sortie.BEFORE_FLIGHT_US;
     boolean keepsShape =
         airspace.flown().sortie() == null
             && !(airspace.isBroad()

@@ -1,38 +1,34 @@
 package hotline.flight;
 
-import hotline.airspace.DeclaredVolume;
-import hotline.airspace.TimeInterval;
 import hotline.flight.Departure.Option;
-import hotline.line.commitment.ExactVolume;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
+import hotline.line.base.NoticeRef;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.MoveLimits;
 import hotline.planner.OwnFlight;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
  * Checks a flight that is ready to take off, and finds the shortest wait and the nearest level that
  * clear it.
  *
- * <p>The route is compared with the other parties' known volumes and with this party's flights. A
- * wait or a level is proposed only if it meets none of them, and if the planner's rules permit it
- * as a move of the retimed flight. If it amends a broad flight, the new blocks must not create a
- * conflict either.
+ * <p>The route is compared with the {@link KnownTraffic}. A wait or a level is proposed only if it
+ * meets nothing there, and if the planner's rules permit it as a move of the retimed flight. If it
+ * amends a broad flight, the new blocks must not create a conflict either.
  *
  * <p>This class is not thread-safe.
- *
- * @param <K> the type that identifies a flight
  */
-public final class TakeOffCheck<K> {
+public final class TakeOffCheck {
   private static final long MINUTE_US = 60_000_000;
 
   /** The longest wait that is preferred to a change of level. */
@@ -40,33 +36,18 @@ public final class TakeOffCheck<K> {
 
   private static final long LEVEL_SPACING_FEET = 1_000;
 
-  /** What the caller knows about the airspace, apart from the volumes of flights. */
-  public interface Surroundings {
-    /** Airspace without a keep-out, in which all flights are known. */
-    Surroundings OPEN =
-        new Surroundings() {
-          @Override
-          public boolean obstruct(FlownRoute route) {
-            return false;
-          }
-
-          @Override
-          public boolean areKnownAlong(FlownRoute route) {
-            return true;
-          }
-        };
-
-    /** Returns whether a route enters airspace that it must avoid, such as a keep-out. */
-    boolean obstruct(FlownRoute route);
-
-    /** Returns whether all volumes of other parties that are near a route are known. */
-    boolean areKnownAlong(FlownRoute route);
-
-    /** Returns {@link AllocationCheck#changesToOwnLevels} for the checked flight. */
-    default List<Long> changesToOwnLevels() {
-      return List.of();
-    }
-  }
+  /**
+   * What a node knows when it checks a take-off.
+   *
+   * @param flight the checked flight, from which its identity and exemptions are taken
+   * @param isComplete whether the traffic contains every flight, at least as a gap
+   * @param changesToOwnLevels see {@link AllocationCheck#changesToOwnLevels}
+   */
+  public record Knowledge(
+      KnownTraffic traffic,
+      FlownFlight flight,
+      boolean isComplete,
+      List<Long> changesToOwnLevels) {}
 
   /** The outcome of a check. */
   public enum Outcome {
@@ -80,64 +61,73 @@ public final class TakeOffCheck<K> {
   /**
    * The answer of a check.
    *
-   * @param inTheWay the flights with which a take-off now conflicts
+   * @param inTheWay the obstacles of a take-off now
    * @param later the shortest wait that clears the flight; empty if none is needed or found
    * @param otherLevel the best level for a take-off now; empty if none is needed or found. A flight
    *     in another party's levels is offered an own level even if nothing is in its way
    */
-  public record Answer<K>(
-      Outcome outcome, List<K> inTheWay, Optional<Option> later, Optional<Option> otherLevel) {}
+  public record Answer(
+      Outcome outcome,
+      List<Finding> inTheWay,
+      Optional<Option> later,
+      Optional<Option> otherLevel) {}
 
-  private final K id;
+  private final NoticeRef id;
   private final Departure departure;
   private final Option now;
-  private final PlanningProblem<K> problem;
-  private final Surroundings surroundings;
-  private final Map<K, List<DeclaredVolume>> ownTraffic = new LinkedHashMap<>();
-  private final Map<K, List<DeclaredVolume>> otherTraffic = new LinkedHashMap<>();
+  private final PlanningProblem<NoticeRef> problem;
+  private final Knowledge knowledge;
+  private final Predicate<NoticeRef> counts;
 
   /**
    * Prepares the check of one flight.
    *
    * @param now the result of {@link Departure#now}
-   * @param traffic the flights to avoid, with this party's as they are really flown. It includes
-   *     the checked flight, from which only the locks, the constraints and the earlier changes of
-   *     level are taken. Its restrictions are asked about moves from {@code now}.
+   * @param rules the planner's input, which says what may be proposed. It includes the checked
+   *     flight, from which only the locks, the constraints and the earlier changes of level are
+   *     taken. Its restrictions are asked about moves from {@code now}.
    */
   public TakeOffCheck(
-      K id,
+      Departure departure, Option now, PlanningProblem<NoticeRef> rules, Knowledge knowledge) {
+    this(departure, now, rules, knowledge, _ -> true);
+  }
+
+  private TakeOffCheck(
       Departure departure,
       Option now,
-      PlanningProblem<K> traffic,
-      Surroundings surroundings) {
-    this.id = id;
+      PlanningProblem<NoticeRef> rules,
+      Knowledge knowledge,
+      Predicate<NoticeRef> counts) {
+    id = knowledge.flight.ref();
     this.departure = departure;
     this.now = now;
-    this.surroundings = surroundings;
-    List<OwnFlight<K>> own = new ArrayList<>();
-    for (OwnFlight<K> each : traffic.own()) {
-      if (each.id().equals(id)) {
-        own.add(retimed(each, now));
-      } else {
-        own.add(each);
-        ownTraffic.put(each.id(), protect(each.volumes(), traffic));
-      }
-    }
-    traffic.others().forEach(each -> otherTraffic.put(each.id(), protect(each.volumes(), traffic)));
+    this.knowledge = knowledge;
+    this.counts = counts;
     // The flight is on the ground, so the planner must not take it to be under way.
     long beforeStartUs = GridBlocks.spanOf(now.airspace().flown().volumes()).startUs() - 1;
+    Set<NoticeRef> exempt =
+        knowledge
+            .traffic
+            .ownFlights()
+            .filter(knowledge.flight::isExemptFrom)
+            .map(FlownFlight::ref)
+            .collect(Collectors.toSet());
     problem =
         new PlanningProblem<>(
-            own,
-            traffic.others(),
-            traffic.minima(),
-            traffic.limits(),
+            rules.own().stream()
+                .filter(
+                    it -> it.id().equals(id) || (counts.test(it.id()) && !exempt.contains(it.id())))
+                .map(each -> each.id().equals(id) ? retimed(each, now) : each)
+                .toList(),
+            rules.others().stream().filter(each -> counts.test(each.id())).toList(),
+            rules.minima(),
+            rules.limits(),
             beforeStartUs,
-            traffic.restrictions());
+            rules.restrictions());
   }
 
   /** Returns the route at a take-off now, from which the limit of a wait is counted. */
-  private static <K> OwnFlight<K> retimed(OwnFlight<K> flight, Option now) {
+  private static OwnFlight<NoticeRef> retimed(OwnFlight<NoticeRef> flight, Option now) {
     return PlannerFlights.toOwnFlight(
         flight.id(),
         FlightAirspace.exact(now.airspace().flown()),
@@ -147,21 +137,13 @@ public final class TakeOffCheck<K> {
         flight.constraints());
   }
 
-  private static List<DeclaredVolume> protect(
-      List<FlightVolume> volumes, PlanningProblem<?> traffic) {
-    return volumes.stream()
-        .map(each -> new DeclaredVolume(each.volume(), each.path(), traffic.minima()))
-        .toList();
-  }
-
   /** Checks a take-off now, and searches for a wait and a level if anything is in its way. */
-  public Answer<K> answer() {
-    FlownRoute route = now.airspace().flown();
-    List<K> inTheWay = flightsInTheWay();
-    boolean isKnown = surroundings.areKnownAlong(route);
-    if (inTheWay.isEmpty() && !surroundings.obstruct(route)) {
+  public Answer answer() {
+    List<Finding> inTheWay = obstaclesOf(now);
+    boolean isKnown = isKnown(now);
+    if (inTheWay.isEmpty()) {
       Outcome outcome = isKnown ? Outcome.NO_KNOWN_CONFLICT : Outcome.NOT_KNOWN;
-      return new Answer<>(outcome, inTheWay, Optional.empty(), findOwnLevel());
+      return new Answer(outcome, inTheWay, Optional.empty(), findOwnLevel());
     }
     Optional<Option> later = findShortestWait();
     Optional<Option> level = findOwnLevel().or(this::findBestLevel);
@@ -173,7 +155,7 @@ public final class TakeOffCheck<K> {
     } else {
       outcome = isKnown ? Outcome.NO_MOVE : Outcome.NOT_KNOWN;
     }
-    return new Answer<>(outcome, inTheWay, later, level);
+    return new Answer(outcome, inTheWay, later, level);
   }
 
   /**
@@ -184,34 +166,21 @@ public final class TakeOffCheck<K> {
    *
    * @return empty if no such flight is in the way, or if no wait clears them
    */
-  public Optional<Option> findWaitBehind(Predicate<K> isFlying) {
+  public Optional<Option> findWaitBehind(Predicate<NoticeRef> isFlying) {
     return flightsInTheWay().stream().anyMatch(isFlying)
         ? behind(isFlying).findShortestWait()
         : Optional.empty();
   }
 
   /** Returns this check without the flights on the ground that are in the way of a take-off now. */
-  public TakeOffCheck<K> behind(Predicate<K> isFlying) {
-    List<K> inTheWay = flightsInTheWay();
+  public TakeOffCheck behind(Predicate<NoticeRef> isFlying) {
+    List<NoticeRef> inTheWay = flightsInTheWay();
     return among(each -> isFlying.test(each) || !inTheWay.contains(each));
   }
 
   /** Returns this check against only some of the flights. */
-  public TakeOffCheck<K> among(Predicate<K> counts) {
-    return new TakeOffCheck<>(
-        id,
-        departure,
-        now,
-        new PlanningProblem<>(
-            problem.own().stream()
-                .filter(each -> each.id().equals(id) || counts.test(each.id()))
-                .toList(),
-            problem.others().stream().filter(each -> counts.test(each.id())).toList(),
-            problem.minima(),
-            problem.limits(),
-            problem.nowUs(),
-            problem.restrictions()),
-        surroundings);
+  public TakeOffCheck among(Predicate<NoticeRef> selected) {
+    return new TakeOffCheck(departure, now, problem, knowledge, counts.and(selected));
   }
 
   /** Returns whether a wait is short, discloses nothing, or avoids a level of last resort. */
@@ -240,7 +209,7 @@ public final class TakeOffCheck<K> {
   }
 
   private Optional<Option> findOwnLevel() {
-    return surroundings.changesToOwnLevels().stream()
+    return knowledge.changesToOwnLevels.stream()
         .flatMap(feet -> freeOption(now.takeOffUs(), feet).stream())
         .findFirst();
   }
@@ -273,7 +242,7 @@ public final class TakeOffCheck<K> {
     var move = new Displacement(feet, takeOffUs - now.takeOffUs());
     return departure
         .at(takeOffUs, feet)
-        .filter(option -> move.us() >= 0 && isFree(option.airspace().flown()))
+        .filter(option -> move.us() >= 0 && obstaclesOf(option).isEmpty() && isKnown(option))
         .filter(option -> move.equals(Displacement.NONE) || isPermitted(option, move));
   }
 
@@ -281,46 +250,61 @@ public final class TakeOffCheck<K> {
     return !addsConflictOfBlocks(option) && Planner.check(problem, Map.of(id, move)).isEmpty();
   }
 
-  private boolean isFree(FlownRoute route) {
-    return flightsInTheWayOf(route).isEmpty()
-        && !surroundings.obstruct(route)
-        && surroundings.areKnownAlong(route);
-  }
-
   private boolean addsConflictOfBlocks(Option option) {
-    List<K> after = conflictsOfAmendedBlocks(option);
-    return !after.isEmpty()
-        && !conflictsOf(departure.airspace().declared(), otherTraffic).containsAll(after);
+    List<NoticeRef> after = conflictsOfAmendedBlocks(option);
+    return !after.isEmpty() && !declaredConflictsOf(departure.airspace()).containsAll(after);
   }
 
   /** Returns the other parties' flights that conflict with the new blocks of an option, if any. */
-  public List<K> conflictsOfAmendedBlocks(Option option) {
+  public List<NoticeRef> conflictsOfAmendedBlocks(Option option) {
     return option.amends() && option.airspace().isBroad()
-        ? conflictsOf(option.airspace().declared(), otherTraffic)
+        ? declaredConflictsOf(option.airspace())
         : List.of();
   }
 
-  /** Returns the flights with which a take-off now conflicts, without searching for a move. */
-  public List<K> flightsInTheWay() {
-    return flightsInTheWayOf(now.airspace().flown());
-  }
-
-  private List<K> flightsInTheWayOf(FlownRoute route) {
-    List<K> found = new ArrayList<>(conflictsOf(route.volumes(), otherTraffic));
-    found.addAll(conflictsOf(route.volumes(), ownTraffic));
-    return found;
-  }
-
-  private List<K> conflictsOf(List<ExactVolume> volumes, Map<K, List<DeclaredVolume>> traffic) {
-    List<DeclaredVolume> own = volumes.stream().map(each -> each.under(problem.minima())).toList();
-    return traffic.entrySet().stream()
-        .filter(flight -> flight.getValue().stream().anyMatch(each -> conflicts(each, own)))
-        .map(Map.Entry::getKey)
+  private List<NoticeRef> declaredConflictsOf(FlightAirspace airspace) {
+    return find(airspace, Finding::isDeclaredConflict).stream()
+        .map(it -> it.source().flight())
         .toList();
   }
 
-  private static boolean conflicts(DeclaredVolume other, List<DeclaredVolume> own) {
-    TimeInterval times = other.times();
-    return own.stream().anyMatch(each -> each.times().meets(times) && each.conflictsWith(other));
+  private List<NoticeRef> flightsInTheWay() {
+    return obstaclesOf(now).stream()
+        .filter(each -> each.kind() == Kind.OTHER_FLIGHT || each.kind() == Kind.OWN_FLIGHT)
+        .map(each -> each.source().flight())
+        .toList();
+  }
+
+  /** Returns what is in the way of an option's route, without searching for a move. */
+  public List<Finding> obstaclesOf(Option option) {
+    return find(FlightAirspace.exact(option.airspace().flown()), each -> each.kind().isObstacle());
+  }
+
+  private boolean isKnown(Option option) {
+    return knowledge.isComplete && gapsOf(option).isEmpty();
+  }
+
+  /**
+   * Returns the flights whose volumes are not all known along an option's route. An answer about
+   * the blocks covers every route inside them, although the cells of the route's surroundings may
+   * reach beyond it.
+   */
+  public List<Finding> gapsOf(Option option) {
+    Predicate<Finding> isGap = each -> each.kind() == Kind.UNKNOWN;
+    List<Finding> gaps = find(FlightAirspace.exact(option.airspace().flown()), isGap);
+    return gaps.isEmpty() || !option.airspace().isBroad() || option.amends()
+        ? gaps
+        : find(option.airspace(), gaps::contains);
+  }
+
+  private List<Finding> find(FlightAirspace airspace, Predicate<Finding> selected) {
+    Predicate<Finding> isCounted =
+        each ->
+            (each.kind() != Kind.OTHER_FLIGHT && each.kind() != Kind.OWN_FLIGHT)
+                || counts.test(each.source().flight());
+    return knowledge
+        .traffic
+        .compare(knowledge.flight.with(airspace, Timing.DECLARED), 0, selected.and(isCounted))
+        .findingsAfter(0);
   }
 }

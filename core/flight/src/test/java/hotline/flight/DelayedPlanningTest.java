@@ -7,7 +7,7 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.Position;
 import hotline.flight.SortieBuilder.Level;
 import hotline.line.base.EntityId;
-import hotline.line.commitment.ExactVolume;
+import hotline.line.base.NoticeRef;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
@@ -201,9 +201,12 @@ class DelayedPlanningTest {
   }
 
   private static FlownFlight flown(int number, Flight flight) {
-    List<ExactVolume> route =
-        flight.airspace().flown().shifted(flight.delayS * SECOND_US).orElseThrow().volumes();
-    return new FlownFlight(idOf(number), route, FlownFlight.Company.NONE, MINIMA);
+    return new FlownFlight(
+        new NoticeRef(idOf(number), 1),
+        flight.airspace(),
+        Timing.exactly(flight.delayS * SECOND_US),
+        FlownFlight.Company.NONE,
+        MINIMA);
   }
 
   private static EntityId idOf(int number) {

@@ -1,19 +1,28 @@
 package hotline.flight;
 
+import static hotline.line.terms.TermsDefaults.GRANULARITY;
 import static hotline.line.terms.TermsDefaults.SEPARATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
+import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
 import hotline.flight.Departure.Option;
+import hotline.flight.KnownTraffic.Source;
 import hotline.flight.TakeOffCheck.Answer;
 import hotline.flight.TakeOffCheck.Outcome;
-import hotline.flight.TakeOffCheck.Surroundings;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.planning.FlightPathConverter;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
+import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;
@@ -21,13 +30,13 @@ import hotline.planner.OtherFlight;
 import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
 import hotline.testkit.GateTest;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -38,13 +47,15 @@ class TakeOffCheckTest {
   private static final long ZERO_US = 1_000 * GridBlocks.PERIOD_STEP_US;
   private static final MoveLimits LIMITS = new MoveLimits(500, 4_000, 60_000_000, 900_000_000);
   private static final int FLIGHT_S = 600;
+  private static final NoticeRef SOUTH = refOf(1);
 
   /** The flight that is checked. It passes the origin five minutes after its take-off. */
   private static final Leg READY = new Leg(0, 0, 90, 15_000, 360);
 
-  private final List<OwnFlight<String>> own = new ArrayList<>();
-  private final List<OtherFlight<String>> others = new ArrayList<>();
-  private Surroundings surroundings = Surroundings.OPEN;
+  private final List<OwnFlight<NoticeRef>> own = new ArrayList<>();
+  private final List<OtherFlight<NoticeRef>> others = new ArrayList<>();
+  private final List<KnownTraffic.Entry> further = new ArrayList<>();
+  private boolean isComplete = true;
   private Displacement offset = Displacement.NONE;
   private boolean isLevelLocked;
   private boolean isTimeLocked;
@@ -112,10 +123,10 @@ class TakeOffCheckTest {
     southFlies(new Leg(0, 0, 0, 15_000, 2_160));
 
     assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NO_KNOWN_CONFLICT);
-    Answer<String> answer = check(READY.exact(), 1_860);
+    Answer answer = check(READY.exact(), 1_860);
 
     assertThat(answer.outcome()).isEqualTo(Outcome.WAIT);
-    assertThat(answer.inTheWay()).containsExactly("south0");
+    assertThat(answer.inTheWay()).extracting(each -> each.source().flight()).containsExactly(SOUTH);
     assertThat(answer.later().orElseThrow().takeOffUs() % (60 * SECOND_US)).isZero();
     assertThat(answer.otherLevel().orElseThrow().feet()).as("eastbound").isEqualTo(2_000);
   }
@@ -132,7 +143,7 @@ class TakeOffCheckTest {
   void levelIsPreferredToALongWait() {
     LongStream.of(360, 500, 640).forEach(s -> southFlies(new Leg(0, 0, 0, 15_000, s)));
 
-    Answer<String> answer = check(READY.exact(), 60);
+    Answer answer = check(READY.exact(), 60);
 
     assertThat(answer.outcome()).isEqualTo(Outcome.OTHER_LEVEL);
     assertThat(answer.later().orElseThrow().takeOffUs()).isGreaterThan(us(360));
@@ -157,15 +168,15 @@ class TakeOffCheckTest {
     southFlies(flying);
     others.add(
         new OtherFlight<>(
-            "planned",
+            refOf(50),
             LongStream.range(0, 30)
                 .mapToObj(i -> new Leg(0, 0, 0, 15_000, 360 + 120 * i).exact().declared())
                 .flatMap(each -> PlannerFlights.toFlightVolumes(each).stream())
                 .toList()));
-    TakeOffCheck<String> check = newCheck(READY.exact(), 60);
+    TakeOffCheck check = newCheck(READY.exact(), 60);
     assertThat(check.answer().outcome()).isEqualTo(Outcome.NO_MOVE);
 
-    Option wait = check.findWaitBehind("south0"::equals).orElseThrow();
+    Option wait = check.findWaitBehind(SOUTH::equals).orElseThrow();
 
     Leg accepted = READY.moved((wait.takeOffUs() - us(60)) / SECOND_US, 0);
     assertThat(accepted.comesWithinMinimaOf(flying)).isFalse();
@@ -178,11 +189,11 @@ class TakeOffCheckTest {
   void waitBehindFlyingAircraftCreatesNoConflictWithAFlightOnTheGround() {
     isLevelLocked = true;
     LongStream.range(0, 10).forEach(i -> southFlies(new Leg(0, 0, 0, 15_000, 360 + 120 * i)));
-    TakeOffCheck<String> check = newCheck(READY.exact(), 60);
+    TakeOffCheck check = newCheck(READY.exact(), 60);
 
-    assertThat(check.among("south0"::equals).freeOption(us(420), 0)).isPresent();
-    assertThat(check.behind("south0"::equals).freeOption(us(420), 0)).isEmpty();
-    assertThat(check.findWaitBehind("south0"::equals)).isEmpty();
+    assertThat(check.among(SOUTH::equals).freeOption(us(420), 0)).isPresent();
+    assertThat(check.behind(SOUTH::equals).freeOption(us(420), 0)).isEmpty();
+    assertThat(check.findWaitBehind(SOUTH::equals)).isEmpty();
   }
 
   @Test
@@ -193,25 +204,26 @@ class TakeOffCheckTest {
     isTimeLocked = true;
     assertThat(newCheck(READY.exact(), 60).findWaitBehind(_ -> true)).isEmpty();
     isTimeLocked = false;
-    surroundings = surroundings(_ -> true, _ -> true);
+    closeOriginUntil(7_200);
     assertThat(newCheck(READY.exact(), 60).findWaitBehind(_ -> true)).isEmpty();
   }
 
   @Test
   void unknownAirspaceIsNeitherClearNorProposed() {
-    surroundings = surroundings(_ -> false, _ -> false);
+    isComplete = false;
     assertThat(check(READY.exact(), 60).outcome()).isEqualTo(Outcome.NOT_KNOWN);
 
     southFlies(new Leg(0, 0, 0, 15_000, 360));
-    Answer<String> answer = check(READY.exact(), 60);
+    Answer answer = check(READY.exact(), 60);
 
     assertThat(answer.outcome()).isEqualTo(Outcome.NOT_KNOWN);
-    assertThat(answer.inTheWay()).containsExactly("south0");
+    assertThat(answer.inTheWay()).extracting(each -> each.source().flight()).containsExactly(SOUTH);
   }
 
   @Test
   void keepOutAloneCallsForAWait() {
-    surroundings = surroundings(route -> route.startUs() < us(200), _ -> true);
+    // The volume in which the aircraft nears the origin begins 90 s after its take-off.
+    closeOriginUntil(290);
 
     assertThat(check(READY.exact(), 60).later().orElseThrow().takeOffUs()).isEqualTo(us(240));
   }
@@ -230,9 +242,9 @@ class TakeOffCheckTest {
   void waitThatAmendsABroadFlightAlsoClearsItsBlocksIfTheLimitAllowsIt() {
     FlightAirspace broad = FlightAirspace.broad(READY.exact().flown());
     southFlies(new Leg(0, 0, 0, 15_000, 540));
-    TakeOffCheck<String> check = newCheck(broad, 240);
+    TakeOffCheck check = newCheck(broad, 240);
     Option first = check.freeOption(us(540), 0).orElseThrow();
-    assertThat(check.conflictsOfAmendedBlocks(first)).containsExactly("south0");
+    assertThat(check.conflictsOfAmendedBlocks(first)).containsExactly(SOUTH);
 
     assertThat(check.answer().later().orElseThrow().takeOffUs()).isEqualTo(us(960));
 
@@ -268,7 +280,8 @@ class TakeOffCheckTest {
         reallyFlown.add(flown);
         own.add(
             new OwnFlight<>(
-                "own" + i, PlannerFlights.flownVolumesOf(declared.exact(), delayS * SECOND_US)));
+                refOf(100 + i),
+                PlannerFlights.flownVolumesOf(declared.exact(), delayS * SECOND_US)));
         if (flown.comesWithinMinimaOf(leavingNow) && !declared.comesWithinMinimaOf(leavingNow)) {
           hiddenByDelay++;
         }
@@ -279,7 +292,7 @@ class TakeOffCheckTest {
       FlightAirspace airspace =
           seed % 3 == 0 ? FlightAirspace.broad(planned.exact().flown()) : planned.exact();
 
-      Answer<String> answer = check(airspace, nowS);
+      Answer answer = check(airspace, nowS);
 
       counts.merge(answer.outcome(), 1, Integer::sum);
       List<Option> offered = new ArrayList<>();
@@ -308,41 +321,42 @@ class TakeOffCheckTest {
         nowS + random.nextInt(0, 600));
   }
 
-  private static Surroundings surroundings(
-      Predicate<FlownRoute> isObstructed, Predicate<FlownRoute> isKnown) {
-    return new Surroundings() {
-      @Override
-      public boolean obstruct(FlownRoute route) {
-        return isObstructed.test(route);
-      }
+  /** Returns the airspace around the origin, at all levels, during a period. */
+  private static List<ExactVolume> areaDuring(long fromS, long untilS) {
+    return List.of(
+        new ExactVolume(
+            new Volume(
+                new Circle(Position.ofDegrees(0, 8.5), 1_852_000),
+                new HeightBand(Datum.STANDARD_PRESSURE, 0, 60_000),
+                new TimeInterval(us(fromS), us(untilS))),
+            null));
+  }
 
-      @Override
-      public boolean areKnownAlong(FlownRoute route) {
-        return isKnown.test(route);
-      }
-    };
+  private void closeOriginUntil(long second) {
+    further.add(
+        new KnownTraffic.KeepOut(new Source("south", "keep-out", null), areaDuring(0, second)));
   }
 
   private void southFlies(Leg leg) {
     others.add(
         new OtherFlight<>(
-            "south" + others.size(), PlannerFlights.toFlightVolumes(leg.exact().declared())));
+            refOf(1 + others.size()), PlannerFlights.toFlightVolumes(leg.exact().declared())));
   }
 
   private static Option now(FlightAirspace airspace, long nowS) {
     return Departure.of(airspace, us(nowS)).now(SEPARATION).orElseThrow();
   }
 
-  private Answer<String> check(FlightAirspace airspace, long nowS) {
+  private Answer check(FlightAirspace airspace, long nowS) {
     return newCheck(airspace, nowS).answer();
   }
 
-  private TakeOffCheck<String> newCheck(FlightAirspace airspace, long nowS) {
+  private TakeOffCheck newCheck(FlightAirspace airspace, long nowS) {
     long any = MoveConstraints.UNLIMITED_FEET;
-    List<OwnFlight<String>> flights = new ArrayList<>(own);
+    List<OwnFlight<NoticeRef>> flights = new ArrayList<>(own);
     flights.add(
         PlannerFlights.toOwnFlight(
-            "ready",
+            refOf(0),
             airspace,
             offset,
             isLevelLocked,
@@ -355,9 +369,40 @@ class TakeOffCheckTest {
             SEPARATION.minimaWith(List.of()),
             LIMITS,
             us(nowS),
-            MoveRestrictions.<String>none());
-    return new TakeOffCheck<>(
-        "ready", Departure.of(airspace, us(nowS)), now(airspace, nowS), traffic, surroundings);
+            MoveRestrictions.<NoticeRef>none());
+    List<KnownTraffic.Entry> entries = new ArrayList<>(further);
+    others.forEach(each ->
+        entries.add(
+            new KnownTraffic.OtherFlight(
+                Source.of("south", each.id()), toVolumes(each.volumes()), Timing.DECLARED)));
+    own.forEach(each ->
+        entries.add(
+            new KnownTraffic.OwnFlight(
+                Source.of("north", each.id()),
+                flown(each.id(), FlightAirspace.exact(toVolumes(each.volumes()))))));
+    return new TakeOffCheck(
+        Departure.of(airspace, us(nowS)),
+        now(airspace, nowS),
+        traffic,
+        new TakeOffCheck.Knowledge(
+            new KnownTraffic("north", entries, traffic.minima(), GRANULARITY, us(nowS)),
+            flown(refOf(0), airspace),
+            isComplete,
+            List.of()));
+  }
+
+  private static FlownFlight flown(NoticeRef ref, FlightAirspace airspace) {
+    return new FlownFlight(
+        ref, airspace, Timing.DECLARED, FlownFlight.Company.NONE, SEPARATION.minimaWith(List.of()));
+  }
+
+  private static List<ExactVolume> toVolumes(List<FlightVolume> volumes) {
+    return volumes.stream().map(each -> new ExactVolume(each.volume(), each.path())).toList();
+  }
+
+  static NoticeRef refOf(int number) {
+    return new NoticeRef(
+        new EntityId(ByteBuffer.allocate(EntityId.LENGTH_BYTES).putInt(number).array()), 1);
   }
 
   private static long us(long second) {

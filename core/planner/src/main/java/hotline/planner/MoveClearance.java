@@ -53,6 +53,7 @@ final class MoveClearance<K> {
       boolean isOwnParty = ownById.containsKey(other.getKey());
       FlightGeometry own = raised.towards(isOwnParty);
       if (!group.contains(other.getKey())
+          && !problem.mayMeet().test(flight.id(), other.getKey())
           && !(isOwnParty && followsPath)
           && comesWithin(GAP_US, own, move.us(), other.getValue())
           && !comesWithin(0, own, move.us(), other.getValue())) {
@@ -121,6 +122,7 @@ final class MoveClearance<K> {
             boolean isOwnParty = ownById.containsKey(id);
             FlightGeometry change = isOwnParty ? flownChange : declaredChange;
             if (!id.equals(flight.id())
+                && !problem.mayMeet().test(flight.id(), id)
                 && change != null
                 && (change.conflictsWith(present) || meetsMove(change, id, present, moves))) {
               Obstacle reason = isOwnParty ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
@@ -144,6 +146,7 @@ final class MoveClearance<K> {
     return problem.own().stream()
         .filter(other ->
             !other.id().equals(flight.id())
+                && !problem.mayMeet().test(flight.id(), other.id())
                 && moved.boundingBall().intersects(presentGeometryOf(other).boundingBall())
                 && moved.conflictsWith(geometryAfter(other, moves)))
         .map(other -> new Rejection<>(flight.id(), Obstacle.OWN_FLIGHTS, other.id()))

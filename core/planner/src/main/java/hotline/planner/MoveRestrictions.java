@@ -23,6 +23,8 @@ public interface MoveRestrictions<K> {
      * The move enters airspace that is held for a flight whose exact volumes do not describe it.
      */
     OCCUPIED,
+    /** The move meets a flight of the same party at a time that its volumes do not describe. */
+    OCCUPIED_BY_OWN,
     /** The move gives a leg a level that does not clear the known terrain. */
     TOO_LOW,
     /** The move is otherwise allowed, but takes a leg into the levels of another party. */

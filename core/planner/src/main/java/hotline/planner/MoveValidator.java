@@ -70,7 +70,8 @@ final class MoveValidator {
       for (MovedFlight<K> other : all) {
         if (group.contains(other.id())
             ? !flight.move().equals(other.move())
-            : createsOrWorsensConflict(flight, other)) {
+            : !problem.mayMeet().test(flight.id(), other.id())
+                && createsOrWorsensConflict(flight, other)) {
           Obstacle reason = other.isOwnParty() ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
           rejections.add(new Rejection<>(flight.id(), reason, other.id()));
         }

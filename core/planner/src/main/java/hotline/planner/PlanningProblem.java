@@ -4,6 +4,7 @@ import hotline.airspace.AgreedMinima;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param nowUs the present; a flight that starts at or before it is under way
  * @param linked disjoint groups of own flights that one aircraft flies in succession. The flights
  *     of a group keep their levels, and all make the same change of time
+ * @param mayMeet whether two own flights need not keep clear of each other; symmetric
  * @param <K> the type that identifies a flight; no two flights have equal identifiers
  */
 public record PlanningProblem<K>(
@@ -24,7 +26,8 @@ public record PlanningProblem<K>(
     MoveLimits limits,
     long nowUs,
     MoveRestrictions<K> restrictions,
-    List<List<K>> linked) {
+    List<List<K>> linked,
+    BiPredicate<K, K> mayMeet) {
   /** Copies the lists, and rejects an identifier that occurs twice. */
   public PlanningProblem {
     linked = linked.stream().map(List::copyOf).toList();
@@ -44,6 +47,18 @@ public record PlanningProblem<K>(
         });
   }
 
+  /** Creates a problem in which all own flights keep clear of each other. */
+  public PlanningProblem(
+      List<OwnFlight<K>> own,
+      List<OtherFlight<K>> others,
+      AgreedMinima minima,
+      MoveLimits limits,
+      long nowUs,
+      MoveRestrictions<K> restrictions,
+      List<List<K>> linked) {
+    this(own, others, minima, limits, nowUs, restrictions, linked, (_, _) -> false);
+  }
+
   /** Creates a problem in which every flight moves by itself. */
   public PlanningProblem(
       List<OwnFlight<K>> own,
@@ -57,7 +72,7 @@ public record PlanningProblem<K>(
 
   /** Returns this problem with other restrictions. */
   public PlanningProblem<K> withRestrictions(MoveRestrictions<K> replacement) {
-    return new PlanningProblem<>(own, others, minima, limits, nowUs, replacement, linked);
+    return new PlanningProblem<>(own, others, minima, limits, nowUs, replacement, linked, mayMeet);
   }
 
   /** Returns the own flights that move together with a flight, including that flight. */

@@ -173,6 +173,9 @@ final class SearchSpace<K> {
   }
 
   private void addNeighbourPair(int first, int second) {
+    if (problem.mayMeet().test(problem.own().get(first).id(), problem.own().get(second).id())) {
+      return;
+    }
     OwnGeometry one = rulesOf(first).geometry();
     OwnGeometry other = rulesOf(second).geometry();
     MoveGrid firstGrid = gridOf(groupOf(first));
@@ -232,6 +235,7 @@ final class SearchSpace<K> {
       case FORBIDDEN -> Optional.of(Obstacle.FORBIDDEN);
       case OCCUPIED -> Optional.of(Obstacle.OTHER_FLIGHTS);
       case TOO_LOW -> Optional.of(Obstacle.LIMITS);
+      case OCCUPIED_BY_OWN -> Optional.of(Obstacle.OWN_FLIGHTS);
       case ALLOCATED -> Optional.of(Obstacle.ALLOCATED);
       case NOT_KNOWN -> Optional.of(Obstacle.NOT_KNOWN);
     };

@@ -40,7 +40,13 @@ final class TakeOffItems {
           item(ItemKind.MISSED_START, "missed", flight, Sentence.of("take-off.missed", name))
               .inSection(TodoSection.NEXT);
       case NOT_ACTIVATED ->
-          item(ItemKind.NOT_ACTIVATED, "inactive", flight, Sentence.of("take-off.inactive", name));
+          item(
+              ItemKind.NOT_ACTIVATED,
+              "inactive",
+              flight,
+              flight.answer() == null
+                  ? Sentence.of("take-off.inactive", name)
+                  : Sentence.of("take-off.stopped", name));
     };
   }
 

@@ -68,7 +68,8 @@ class AircraftCardTest extends EncounterFixture {
             1,
             List.of(),
             List.of(),
-            null));
+            null,
+            List.of()));
     assertThat(onlyItemWith("is 7 min late"))
         .contains("may conflict with", "/act/notices/" + flight + "/retime", "7 min later");
 
@@ -93,7 +94,8 @@ class AircraftCardTest extends EncounterFixture {
             0,
             List.of("N-8ZHAX"),
             List.of("N-M3FKK"),
-            2));
+            2,
+            List.of()));
     assertThat(onlyItemWith("is staying longer than declared"))
         .contains("same call sign", "N-8ZHAX", "conflicts with your own", "N-M3FKK")
         .contains("Lengthen the stay by", "name=\"stay\" value=\"2\"", "name=\"followers\"");

@@ -173,6 +173,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   public TakeOffApi departures() {
     return new TakeOffApi() {
       @Override
+      public Optional<TakenOff> takenOff(String id) {
+        return Optional.of(new TakenOff(Instant.EPOCH));
+      }
+
+      @Override
       public List<TakeOff> takeOffs() {
         return List.copyOf(takeOffs);
       }

@@ -52,7 +52,8 @@ final class SampleDraft {
         previewWithConflicts(List.of()),
         new FlightCheck.FreeAlternative(
             0, 1_200, move, Samples.todayAt("14:27:00"), Samples.todayAt("15:10:00"), notice),
-        null);
+        null,
+        List.of());
   }
 
   private static FlightViews.Conflict possibleConflict() {

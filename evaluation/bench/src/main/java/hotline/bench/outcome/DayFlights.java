@@ -96,6 +96,10 @@ final class DayFlights {
     delaysUs.put(ref, delayUs);
   }
 
+  long delayUsOf(NoticeRef ref) {
+    return delaysUs.getOrDefault(ref, 0L);
+  }
+
   /** Notes the conflicts with the other party among the flights that are in a flight's way. */
   void noteConflicts(NoticeRef ref, List<NoticeRef> inTheWay) {
     inTheWay.stream()
@@ -235,7 +239,7 @@ final class DayFlights {
   private OwnFlight<NoticeRef> toFixed(StudiedFlight flight) {
     return new OwnFlight<>(
         flight.ref(),
-        PlannerFlights.flownVolumesOf(flight.airspace(), delaysUs.getOrDefault(flight.ref(), 0L)),
+        PlannerFlights.flownVolumesOf(flight.airspace(), delayUsOf(flight.ref())),
         Displacement.NONE,
         true,
         true);

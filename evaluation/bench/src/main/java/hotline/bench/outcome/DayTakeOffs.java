@@ -81,16 +81,12 @@ final class DayTakeOffs {
   private void pressReady(StudiedFlight flight, Departure departure) {
     Departure.Option now = departure.now(separation).orElseThrow();
     var knowledge = new TakeOffKnowledge(planned, day, flight);
-    TakeOffCheck<NoticeRef> check =
-        new TakeOffCheck<>(
-                flight.ref(),
-                departure,
-                now,
-                day.problemOfFlight(
-                    flight.with(now.airspace()), OptionalLong.empty(), departure.nowUs()),
-                knowledge)
+    var rules =
+        day.problemOfFlight(flight.with(now.airspace()), OptionalLong.empty(), departure.nowUs());
+    TakeOffCheck check =
+        new TakeOffCheck(departure, now, rules, knowledge.among(rules, departure.nowUs()))
             .among(knowledge::knowsVolumesOf);
-    TakeOffCheck.Answer<NoticeRef> answer = check.answer();
+    TakeOffCheck.Answer answer = check.answer();
     Departure.Option chosen =
         switch (answer.outcome()) {
           case WAIT -> answer.later().orElseThrow();
@@ -99,7 +95,8 @@ final class DayTakeOffs {
               check.findWaitBehind(each -> isActivated(each, departure.nowUs())).orElse(now);
           case NO_KNOWN_CONFLICT, NOT_KNOWN -> now;
         };
-    day.noteConflicts(flight.ref(), answer.inTheWay());
+    day.noteConflicts(
+        flight.ref(), answer.inTheWay().stream().map(each -> each.source().flight()).toList());
     if (chosen.takeOffUs() > now.takeOffUs()) {
       day.count(Sum.REMINDERS, flight);
       day.put(

@@ -3,7 +3,10 @@ package hotline.bench.outcome;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
+import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
+import hotline.flight.Timing;
 import hotline.line.terms.TermsDefaults;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -150,7 +153,19 @@ final class Days {
     }
 
     private boolean isFree(Draw draw) {
-      return planOf(draw).meetingsWith(plansOfParty(draw), 0).isEmpty();
+      List<KnownTraffic.Entry> plans =
+          plansOfParty(draw).stream()
+              .<KnownTraffic.Entry>map(
+                  it -> new KnownTraffic.OwnFlight(KnownTraffic.Source.of("own", it.ref()), it))
+              .toList();
+      return new KnownTraffic(
+              "own",
+              plans,
+              TermsDefaults.SEPARATION.minimaWith(List.of()),
+              TermsDefaults.GRANULARITY,
+              0)
+          .findingsOf(planOf(draw))
+          .isEmpty();
     }
 
     private List<FlownFlight> plansOfParty(Draw draw) {
@@ -160,11 +175,13 @@ final class Days {
     private FlownFlight planOf(Draw draw) {
       var flight = new StudiedFlight(draw);
       return new FlownFlight(
-          flight.ref().entity(),
-          Stream.of(draw.recorded(), levels.atOwnLevels(draw.recorded(), flight.party()))
-              .distinct()
-              .flatMap(each -> draw.plannedRouteOf(each).volumes().stream())
-              .toList(),
+          flight.ref(),
+          FlightAirspace.exact(
+              Stream.of(draw.recorded(), levels.atOwnLevels(draw.recorded(), flight.party()))
+                  .distinct()
+                  .flatMap(each -> draw.plannedRouteOf(each).volumes().stream())
+                  .toList()),
+          Timing.DECLARED,
           FlownFlight.Company.NONE,
           TermsDefaults.SEPARATION.minimaWith(List.of()));
     }

@@ -13,6 +13,7 @@ import hotline.planner.Displacement;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -153,14 +154,26 @@ class StudyPlanningTest extends StraightFlights {
     StudiedFlight own = day.all().getFirst();
     StudiedFlight other = day.all().getLast();
     FlownRoute raised = own.airspace().moved(new Displacement(4_000, 0)).orElseThrow().flown();
-    assertThat(new TakeOffKnowledge(planned, day, own).areKnownAlong(raised)).isTrue();
+    assertThat(isKnownAlong(raised, new TakeOffKnowledge(planned, day, own), day)).isTrue();
 
     day.makeExact(other.ref());
 
     var knowledge = new TakeOffKnowledge(planned, day, own);
     assertThat(knowledge.knowsVolumesOf(other.ref())).isFalse();
-    assertThat(knowledge.areKnownAlong(raised)).isFalse();
-    assertThat(knowledge.areKnownAlong(own.airspace().flown())).isTrue();
+    assertThat(isKnownAlong(raised, knowledge, day)).isFalse();
+    assertThat(isKnownAlong(own.airspace().flown(), knowledge, day)).isTrue();
+  }
+
+  private static boolean isKnownAlong(
+      FlownRoute route, TakeOffKnowledge knowledge, DayFlights day) {
+    var known =
+        knowledge.among(day.problemOfFlight(day.all().getFirst(), OptionalLong.empty(), 0), 0);
+    return known
+        .traffic()
+        .compare(known.flight().with(FlightAirspace.exact(route)), 0, _ -> true)
+        .unknownAfter(0)
+        .findAny()
+        .isEmpty();
   }
 
   /** Each offer is clear of the other declaration, so only an accepted silent offer helps. */

@@ -17,7 +17,6 @@ import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
-import hotline.node.officer.OfficerSigner;
 import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.GateTest;
 import java.time.Duration;
@@ -25,8 +24,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Presses Ready for RLF21, which flies 40 NM north from the origin at FL150 and 300 kt. */
@@ -281,19 +278,9 @@ class TakeOffScenesTest extends LateRouteScenes {
     scene.playUntil(0);
     var _ = ready(flight);
 
-    // The line is suspended while the activation, which is the second statement, is being signed.
-    var signatures = new AtomicInteger();
-    OfficerSigner signer =
-        (_, _, _, _) -> {
-          if (signatures.incrementAndGet() == 2) {
-            var _ = scene.sky().submit("north", suspension());
-          }
-          return Optional.empty();
-        };
-
-    var _ =
-        ScopedValue.where(OfficerSigner.CURRENT, signer)
-            .call(() -> scene.north.api().submit(option(flight, TakeOffChoice.NOW)));
+    // The line is suspended between the amendment and the activation.
+    var _ = scene.sky().submit("north", option(flight, TakeOffChoice.NOW));
+    var _ = scene.sky().submit("north", suspension());
     scene.playUntil(10);
 
     assertThat(own(flight).version()).isEqualTo(2);

@@ -86,6 +86,14 @@ public enum FlightData {
           (store, flight) -> store.takeOffs().export(flight),
           (store, flight, value) -> store.takeOffs().restore(flight, value))),
 
+  /** When the flight has taken off. */
+  TAKE_OFF_TIME(
+      List.of(TakeOffTimeStore.CREATE_TABLE_SQL),
+      Lifetime.whileInUse((store, isInUse) -> store.takeOffTimes().retain(isInUse)),
+      Transfer.copied(
+          (store, flight) -> store.takeOffTimes().export(flight.entity()),
+          (store, flight, value) -> store.takeOffTimes().restore(flight.entity(), value))),
+
   /** The flights that this one is meant to meet. */
   MEETINGS(
       List.of(IntendedMeetingStore.CREATE_TABLE_SQL),

@@ -47,6 +47,7 @@ public final class PrivateStore implements Closeable {
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
   private final TakeOffStore takeOffs;
+  private final TakeOffTimeStore takeOffTimes;
   private final IntendedMeetingStore intendedMeetings;
   private final CopiedFlightStore copiedFlights;
   private final AtomicLong localShiftCount = new AtomicLong();
@@ -63,6 +64,7 @@ public final class PrivateStore implements Closeable {
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
     takeOffs = new TakeOffStore(database);
+    takeOffTimes = new TakeOffTimeStore(database);
     intendedMeetings = new IntendedMeetingStore(database);
     copiedFlights = new CopiedFlightStore(database, this);
     labelsByNotice =
@@ -130,6 +132,10 @@ public final class PrivateStore implements Closeable {
 
   public TakeOffStore takeOffs() {
     return takeOffs;
+  }
+
+  public TakeOffTimeStore takeOffTimes() {
+    return takeOffTimes;
   }
 
   public HandoverNoteStore handoverNotes() {

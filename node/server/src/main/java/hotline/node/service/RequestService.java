@@ -67,10 +67,12 @@ import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
 import hotline.node.service.notice.LocalShifts;
+import hotline.node.service.notice.NearbyDangers;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffList;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.OutlookService;
 import hotline.node.service.plan.PlanService;
@@ -199,6 +201,9 @@ public final class RequestService implements Closeable {
                 "alerts",
                 Duration.ZERO,
                 () -> watch.alerts.attendToWarnings(services.messageViews));
+    var flown = new FlownFlights(context, store, services.notices, traffic::picture);
+    var collector = new TrafficCollector(context, store, detailExchange, services.notices, flown);
+    var dangers = new NearbyDangers(context, urgentMessages, collector);
     planning =
         new PlanningService(
             context,
@@ -206,10 +211,11 @@ public final class RequestService implements Closeable {
             store,
             services.notices,
             services.conflicts,
+            collector,
             messages,
             runningTasks,
             random);
-    var flown = new FlownFlights(context, store, services.notices, traffic::picture);
+
     localShifts = new LocalShifts(context, store, flown);
     ownMeetings = new OwnMeetings(context, store, services.notices, flown);
     asFlown = new AsFlownAmendments(context, store, services.notices, planning);
@@ -226,7 +232,13 @@ public final class RequestService implements Closeable {
             context.urgent()::roundTripTime,
             noticeFollowUp.conflictTracker(),
             new PlanService.Collaborators(
-                services.notices, planning, services.messageViews, messages, runningTasks, flown),
+                services.notices,
+                planning,
+                services.messageViews,
+                messages,
+                runningTasks,
+                collector,
+                dangers),
             random);
     keys = new KeyService(context, context.urgent(), context.statements().signingKeyCheck());
     phraseReviews = new PhraseReviews(context.config().data(), context.clock());
@@ -277,7 +289,7 @@ public final class RequestService implements Closeable {
             store,
             undeclaredFlights,
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
-            new LateFlights(context, store, services.notices, planning, flown),
+            new LateFlights(context, store, services.notices, collector, dangers),
             ownMeetings);
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
@@ -428,6 +440,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Retime late -> asFlown.retime(late);
       case NoticeRequest.Ready ready -> takeOffs.check(ready);
       case NoticeRequest.AcceptTakeOff option -> takeOffs.accept(option);
+      case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
@@ -479,6 +492,7 @@ public final class RequestService implements Closeable {
     alertLoop.close();
     localShifts.close();
     planner.close();
+    takeOffs.close();
     postMonitor.close();
   }
 }

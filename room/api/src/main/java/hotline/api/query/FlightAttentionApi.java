@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.FlightCoverage;
@@ -124,6 +125,7 @@ public interface FlightAttentionApi {
    * @param ownFlights the references of the first few flights of this party that it would meet
    * @param stay the number of the stay that its aircraft has overrun, and that should be lengthened
    *     by {@code seconds}; null if the whole flight should be shifted
+   * @param cautions what else the node knows about the air near its route
    */
   record LateFlight(
       String entity,
@@ -137,7 +139,8 @@ public interface FlightAttentionApi {
       int warningCount,
       List<String> followers,
       List<String> ownFlights,
-      @Nullable Integer stay) {}
+      @Nullable Integer stay,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<Sentence> cautions) {}
 
   /**
    * Two of this party's flights that conflict, at the delays that the node has measured.

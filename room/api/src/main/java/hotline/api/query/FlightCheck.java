@@ -5,6 +5,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.NoticePreview;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,13 +19,16 @@ import org.jspecify.annotations.Nullable;
  *     move within the terms' limits resolves it
  * @param ownLevel for a flight in another party's levels, the nearest conflict-free own level for
  *     its direction within the terms' limits; otherwise null
+ * @param ownFlights the references of this party's flights that it meets, which do not affect
+ *     {@code free}
  */
 public record FlightCheck(
     boolean free,
     Sentence summary,
     NoticePreview preview,
     @Nullable FreeAlternative alternative,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FreeAlternative ownLevel) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FreeAlternative ownLevel,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> ownFlights) {
   /**
    * The checked flight, moved to a level or time at which it conflicts with no known flight,
    * including this party's own. The airspace is not reserved: another party may declare a flight

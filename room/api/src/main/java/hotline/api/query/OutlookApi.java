@@ -57,6 +57,7 @@ public interface OutlookApi {
    * @param conflicts the periods of the conflicts after the chosen move
    * @param reasons what is in the way after the chosen move, and what is not known
    * @param cautions what else the officer should know before applying the chosen move
+   * @param improves whether the chosen move ends some conflicts, and creates or lengthens none
    * @param refusal why the chosen move cannot be applied whatever the traffic, or null
    */
   record FlightOutlook(
@@ -71,5 +72,6 @@ public interface OutlookApi {
       List<Nearby> nearby,
       List<Sentence> reasons,
       List<Sentence> cautions,
+      boolean improves,
       @Nullable Sentence refusal) {}
 }

@@ -21,6 +21,13 @@ public interface TakeOffApi {
   @Query(value = "/notices/{id}/take-off", summary = "The take-off check of one flight")
   Optional<TakeOff> takeOff(String id);
 
+  /** Returns when one of this party's flights has taken off, if the node knows that. */
+  @Query(value = "/notices/{id}/take-off-time", summary = "When a flight has taken off")
+  Optional<TakenOff> takenOff(String id);
+
+  /** The take-off of a flight, which no other party knows. */
+  record TakenOff(Instant at) {}
+
   /** Why a flight is listed. */
   enum TakeOffStage {
     /** It has a recent answer. */
@@ -31,7 +38,7 @@ public interface TakeOffApi {
     DUE,
     /** Its start has passed without an activation or a track. */
     MISSED,
-    /** It was amended for its take-off, but its activation was not recorded. */
+    /** Its take-off was accepted, but it has not been activated. */
     NOT_ACTIVATED
   }
 
@@ -51,7 +58,8 @@ public interface TakeOffApi {
    *
    * @param name the flight's label, or else its reference
    * @param planned the present take-off time of the flight
-   * @param answer null unless the stage is {@link TakeOffStage#CHECKED}
+   * @param answer the answer in the stage {@link TakeOffStage#CHECKED}, or that which has kept the
+   *     flight from being activated; otherwise null
    */
   record TakeOff(
       String entity,

@@ -174,6 +174,8 @@ public sealed interface NoticeRequest extends Request {
    * @param seconds the change of time; positive is later
    * @param answers the id of the CONFLICT message that this answers with WILCO; null if none
    * @param version the version of the notice to amend, or null for the newest
+   * @param partial true to accept conflicts that the flight already has, provided that the change
+   *     ends at least one, and creates or lengthens none
    */
   @Operation(
       path = "/notices/{entity}/reschedule",
@@ -184,8 +186,19 @@ public sealed interface NoticeRequest extends Request {
       @InForm(signed = true) @Nullable Long feet,
       @InForm(signed = true) @Nullable Long seconds,
       @Nullable String answers,
-      @Nullable Integer version)
-      implements NoticeRequest {}
+      @Nullable Integer version,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean partial)
+      implements NoticeRequest {
+    /** Creates a request that is refused if any conflict remains. */
+    public Reschedule(
+        String entity,
+        @Nullable Long feet,
+        @Nullable Long seconds,
+        @Nullable String answers,
+        @Nullable Integer version) {
+      this(entity, feet, seconds, answers, version, null);
+    }
+  }
 
   /**
    * Amends a broad flight so that it declares its route. This cannot be undone, because other
@@ -260,6 +273,19 @@ public sealed interface NoticeRequest extends Request {
       right = Right.SPEAK)
   record AcceptTakeOff(String entity, TakeOffChoice choice, @Nullable Long answer)
       implements NoticeRequest {}
+
+  /**
+   * Corrects or retracts the time at which a flight has taken off, from which the node computes the
+   * delay of an aircraft that no feed shows. Nothing is sent to other parties.
+   *
+   * @param at the time as a user enters it, or null if the flight has not left or the time is not
+   *     known
+   */
+  @Operation(
+      path = "/notices/{entity}/take-off-time",
+      summary = "Correct or retract the time of a take-off; nothing is sent",
+      right = Right.SPEAK)
+  record CorrectTakeOff(String entity, @Nullable String at) implements NoticeRequest {}
 
   /**
    * Changes the state of a notice to {@code ACTIVATED}, {@code NONCONFORMING}, {@code CONTINGENT}

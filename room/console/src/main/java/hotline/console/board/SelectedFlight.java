@@ -92,7 +92,7 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
   public boolean canBeApplied() {
     return hasChoice()
         && outlook.refusal() == null
-        && outlook.chosen().finding() != Finding.CONFLICT;
+        && (outlook.chosen().finding() != Finding.CONFLICT || outlook.improves());
   }
 
   public OutlookProfile profile() {

@@ -106,6 +106,9 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!untimely.isEmpty()) {
       summary = withCaution(summary, Sentence.of("notice.check.untimely", untimely));
     }
+    for (Sentence each : advice.cautions()) {
+      summary = withCaution(summary, each);
+    }
     List<String> live = liveFlightsNear(flight);
     if (!live.isEmpty()) {
       summary = withCaution(summary, Sentence.of("notice.check.live-flights", live));
@@ -122,7 +125,8 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         summary,
         preview,
         alternative.orElse(null),
-        advice.ownLevel().map(describer).orElse(null));
+        advice.ownLevel().map(describer).orElse(null),
+        advice.ownFlights());
   }
 
   /** Adds a caution to a summary, and drops the statement that the flight is clear. */

@@ -3,6 +3,8 @@ package hotline.node.service.notice;
 import hotline.airspace.Extent;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
+import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -38,12 +40,15 @@ final class DraftService {
   private final PrivateStore store;
   private final NoticeService noticeService;
   private final ConflictViews conflictViews;
+  private final TrafficCollector traffic;
 
   DraftService(
       ViewContext context,
       PrivateStore store,
       NoticeService noticeService,
-      ConflictViews conflictViews) {
+      ConflictViews conflictViews,
+      TrafficCollector traffic) {
+    this.traffic = traffic;
     this.context = context;
     this.store = store;
     this.noticeService = noticeService;
@@ -68,7 +73,7 @@ final class DraftService {
           conflictViews.draftConflictView(
               draftPairState(draftNotice, other, known), draftNotice, other));
     }
-    addUntimelyFlights(draftNotice, volumes, terms, found);
+    addUntimelyFlights(flight, found);
     found.sort(ConflictViews.SOONEST_FIRST);
     return new NoticePreview(
             noticeService.agreedLineCrossings(
@@ -81,22 +86,20 @@ final class DraftService {
         .withRoute(flight.readBack());
   }
 
-  /** Adds a possible conflict for each untimely flight whose held airspace a draft enters. */
-  private void addUntimelyFlights(
-      Notice draft, List<ExactVolume> volumes, Terms terms, List<FlightViews.Conflict> found) {
-    List<UntimelyFlight> held = UntimelyFlight.findHeld(context);
-    if (held.isEmpty()) {
-      return;
-    }
-    Extents surroundings = extentsExpandedByMinima(volumes, terms);
-    for (UntimelyFlight each : held) {
-      Notice other = each.asDeclared();
-      if (!other.party().equals(draft.party())
-          && found.stream().noneMatch(known -> known.otherEntity().equals(other.entity().hex()))
-          && surroundings.overlaps(each.heldAirspace(), terms.separation().datumMarginFt())
-          && UntimelyFlight.isEntered(each.surroundings(terms), volumes, terms)) {
-        PairState pair = draftPairState(draft, other, ConflictAssessment.NOT_ASKED);
-        found.add(conflictViews.draftConflictView(pair, draft, other));
+  /**
+   * Adds a possible conflict for each flight that a draft may meet because either is off its time.
+   */
+  private void addUntimelyFlights(DraftedFlight flight, List<FlightViews.Conflict> found) {
+    Notice draft = flight.notice();
+    FlownFlight flown =
+        traffic.flown().flightOf(draft.versionRef(), flight.airspace(), null, flight.terms());
+    for (KnownTraffic.Finding each : traffic.untimelyFindingsOf(flown, flight.terms())) {
+      Notice other = noticeService.findLiveNotice(each.source().id()).orElse(null);
+      if (other != null
+          && found.stream().noneMatch(known -> known.otherEntity().equals(each.source().id()))) {
+        Notice real = UntimelyFlight.asFlown(other, each, context);
+        PairState pair = draftPairState(draft, real, ConflictAssessment.NOT_ASKED);
+        found.add(conflictViews.draftConflictView(pair, draft, real));
       }
     }
   }
@@ -126,7 +129,7 @@ final class DraftService {
         found.add(
             conflictViews.draftConflictView(
                 draftPairState(own, other, new ConflictAssessment.Exact(conflict)), own, other)));
-    addUntimelyFlights(own, flight.volumes(), flight.terms(), found);
+    addUntimelyFlights(flight, found);
     found.sort(ConflictViews.SOONEST_FIRST);
     NoticePreview known = preview(flight);
     return new NoticePreview(

@@ -1,46 +1,61 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.AgreedMinima;
-import hotline.flight.FlightDelay;
+import hotline.api.request.NoticeRequest;
+import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
-import hotline.flight.FlownRoute;
+import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
+import hotline.line.body.NoticeState;
+import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.own.AircraftIdentifierStore;
 import hotline.node.own.PrivateStore;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.common.SigningContext;
+import hotline.record.cbor.Decoded;
+import hotline.record.statement.Statement;
 import hotline.safetynet.flight.AircraftIdentifiers;
 import hotline.safetynet.picture.TrafficPicture;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives this party's live flights as they are really flown: each route with its local shift, and at
- * the delay that the node has measured. It sends nothing. This class is thread-safe.
+ * Gives this party's flights as they are really flown: each route with its local shift, and with
+ * the timing that the node has measured. It sends nothing. This class is thread-safe.
  */
 public final class FlownFlights {
   /** Everything from which a {@link FlownFlight} is computed. */
   private record Source(
-      FlownRoute route, long delayUs, FlownFlight.Company company, AgreedMinima minima) {}
+      FlightAirspace airspace, Timing timing, FlownFlight.Company company, AgreedMinima minima) {}
 
   private record Prepared(Source source, FlownFlight flight) {}
 
-  private final ViewContext context;
+  private final SigningContext context;
   private final PrivateStore store;
   private final NoticeService notices;
   private final MeasuredDelays delays;
-  private volatile Map<EntityId, Prepared> prepared = Map.of();
+  private volatile Map<NoticeRef, Prepared> prepared = Map.of();
 
   public FlownFlights(
-      ViewContext context,
+      SigningContext context,
       PrivateStore store,
       NoticeService notices,
       Supplier<TrafficPicture> traffic) {
@@ -55,98 +70,114 @@ public final class FlownFlights {
   }
 
   /**
-   * Returns the delay of each flight whose aircraft is later or earlier than its volumes allow. It
-   * counts from the stored route, which includes any local shift.
+   * Returns whether a flight has been reported as flying, has taken off, or is seen on its route.
    */
-  public Map<NoticeRef, Long> delaysUs() {
-    Map<NoticeRef, Long> delaysUs = new HashMap<>();
-    context
-        .terms()
-        .ifPresent(terms -> {
-          for (MeasuredDelays.Delay each : delays.current().byFlight().values()) {
-            long us = FlightDelay.appliedUs(each.route(), each.us(), terms.separation());
-            if (us != 0) {
-              delaysUs.put(each.flight().versionRef(), us);
-            }
-          }
-        });
-    return delaysUs;
+  public boolean isAirborne(Notice flight) {
+    return flight.state() != NoticeState.ACCEPTED
+        || delays.current().byFlight().containsKey(flight.entity());
   }
 
-  /** Returns the delay that a flight would have if it were amended to another route. */
-  public long delayUsOn(EntityId flight, FlownRoute route, Terms terms) {
-    return Optional.ofNullable(delays.current().byFlight().get(flight))
-        .flatMap(delay -> FlightDelay.carriedOver(delay.progress(), delay.route(), route))
-        .map(progress -> FlightDelay.appliedUs(route, progress.delayUs(), terms.separation()))
-        .orElse(0L);
+  /** Returns this party's recorded flights whose declared time is not over. */
+  public List<Notice> recordedNotices() {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    return liveNotices(each -> each.endUs() >= nowUs);
+  }
+
+  private List<Notice> liveNotices(Predicate<Notice> selected) {
+    return context.read(state ->
+        state.notices().liveNotices().stream()
+            .filter(each ->
+                each.party().equals(context.party()) && each.mode() == context.config().mode())
+            .filter(selected)
+            .toList());
   }
 
   /**
-   * Returns the recorded flights that have not ended at their delays, apart from those whose
-   * volumes are lost. A flight that has not changed is returned as the same instance.
+   * Returns the extents of {@link #recordedNotices}, and of the versions that wait in the outbox.
    */
-  public List<FlownFlight> all(Terms terms) {
+  public SortedMap<NoticeRef, Extents> extentsByNotice() {
+    SortedMap<NoticeRef, Extents> all = new TreeMap<>();
+    // The outbox is read before the record, so that a notice cannot be missed in between.
+    for (Statement each : context.outbox().waitingStatements()) {
+      if (each.header().kind() == Kind.NOTICE.code()
+          && Body.decode(Kind.NOTICE, each.content())
+              instanceof Decoded.Value<Body>(NoticeBody.Declare waiting)) {
+        all.put(new NoticeRef(waiting.entity(), waiting.version()), new Extents(waiting.extents()));
+      }
+    }
+    recordedNotices().forEach(each -> all.put(each.versionRef(), new Extents(each.extents())));
+    return all;
+  }
+
+  /** Returns the recorded flights that may still be flown; see {@link #including}. */
+  List<FlownFlight> recorded(Terms terms) {
+    return including(Set.of(), terms);
+  }
+
+  /**
+   * Returns the given versions, and the recorded flights that are not over at their delays. Those
+   * whose volumes are lost are omitted. A flight that has not changed is returned as the same
+   * instance.
+   */
+  List<FlownFlight> including(Set<NoticeRef> versions, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    Map<NoticeRef, Long> delaysUs = delaysUs();
-    List<Notice> live =
-        context.read(state ->
-            state.notices().liveNotices().stream()
-                .filter(each ->
-                    each.party().equals(context.party()) && each.mode() == context.config().mode())
-                .filter(each -> each.endUs() + delaysUs.getOrDefault(each.versionRef(), 0L) > nowUs)
-                .toList());
+    Map<EntityId, MeasuredDelays.Delay> measured = delays.current().byFlight();
+    SortedSet<NoticeRef> refs = new TreeSet<>(versions);
+    liveNotices(
+            each -> {
+              MeasuredDelays.Delay delay = measured.get(each.entity());
+              return each.endUs()
+                      + (delay == null ? 0 : Math.max(0, delay.timing(terms).latestUs()))
+                  > nowUs;
+            })
+        .forEach(each -> refs.add(each.versionRef()));
     AgreedMinima minima = terms.minima();
-    Map<EntityId, Prepared> next = new HashMap<>();
-    for (Notice each : live) {
-      FlownRoute route = notices.ownAirspace(each.versionRef()).flown();
-      if (!route.volumes().isEmpty()) {
-        long delayUs = delaysUs.getOrDefault(each.versionRef(), 0L);
-        var source = new Source(route, delayUs, companyOf(each.entity()), minima);
-        next.put(each.entity(), prepare(each.entity(), source));
+    Map<NoticeRef, Prepared> next = new LinkedHashMap<>();
+    for (NoticeRef ref : refs) {
+      FlightAirspace airspace = notices.ownAirspace(ref);
+      if (!airspace.declared().isEmpty()) {
+        Timing timing = delays.timingOn(ref.entity(), airspace.flown(), terms);
+        var source = new Source(airspace, timing, companyOf(ref.entity(), null), minima);
+        Prepared known = prepared.get(ref);
+        next.put(
+            ref,
+            known != null && known.source.equals(source)
+                ? known
+                : new Prepared(
+                    source, new FlownFlight(ref, airspace, timing, source.company, minima)));
       }
     }
     prepared = next;
-    return live.stream()
-        .flatMap(each -> Stream.ofNullable(next.get(each.entity())))
-        .map(Prepared::flight)
-        .toList();
+    return next.values().stream().map(Prepared::flight).toList();
   }
 
   /**
-   * Returns the flights whose aircraft are ahead of schedule. Unlike in {@link #all}, their routes
-   * are not shifted to the measured time.
+   * Returns a flight as it would be flown with some airspace, which must not be empty.
+   *
+   * @param draft the request that is to declare it, or null if its call signs are stored
    */
-  public List<FlownFlight> earlyAsDeclared(Terms terms) {
-    return delays.current().byFlight().values().stream()
-        .filter(each -> FlightDelay.appliedUs(each.route(), each.us(), terms.separation()) < 0)
-        .map(each -> along(each.flight().entity(), each.route().volumes(), terms))
-        .toList();
+  public FlownFlight flightOf(
+      NoticeRef ref, FlightAirspace airspace, NoticeRequest.@Nullable Declare draft, Terms terms) {
+    return new FlownFlight(
+        ref,
+        airspace,
+        delays.timingOn(ref.entity(), airspace.flown(), terms),
+        companyOf(ref.entity(), draft),
+        terms.minima());
   }
 
-  private Prepared prepare(EntityId flight, Source source) {
-    Prepared known = prepared.get(flight);
-    if (known != null && known.source.equals(source)) {
-      return known;
-    }
-    List<ExactVolume> delayed = FlightDelay.delayed(source.route.volumes(), source.delayUs);
-    return new Prepared(source, new FlownFlight(flight, delayed, source.company, source.minima));
-  }
-
-  /**
-   * Returns a flight as it would be flown along at least one volume. Pass {@link #all} to its
-   * {@link FlownFlight#meetingsWith} to find the flights that it would meet.
-   */
-  public FlownFlight along(EntityId flight, List<ExactVolume> route, Terms terms) {
-    return new FlownFlight(flight, route, companyOf(flight), terms.minima());
-  }
-
-  private FlownFlight.Company companyOf(EntityId flight) {
-    Optional<String> callSign =
-        store.aircraftIdentifiers().findIdentifiers(flight).map(AircraftIdentifiers::callsign);
+  private FlownFlight.Company companyOf(EntityId flight, NoticeRequest.@Nullable Declare draft) {
+    Optional<NoticeRequest.Declare> entered = Optional.ofNullable(draft);
+    AircraftIdentifierStore aircraft = store.aircraftIdentifiers();
     return new FlownFlight.Company(
-        Stream.concat(
-                Stream.concat(store.label(flight).stream(), callSign.stream()),
-                store.aircraftIdentifiers().membersOf(flight).stream())
+        Stream.of(
+                entered.map(NoticeRequest.Declare::label).or(() -> store.label(flight)).stream(),
+                aircraft.findIdentifiers(flight).map(AircraftIdentifiers::callsign).stream(),
+                entered
+                    .map(NoticeRequest.Declare::members)
+                    .orElseGet(() -> aircraft.membersOf(flight))
+                    .stream())
+            .flatMap(each -> each)
             .map(LinkedFlights::normalise)
             .filter(each -> !each.isEmpty())
             .collect(Collectors.toSet()),

@@ -1,13 +1,15 @@
 package hotline.node.service.notice;
 
 import hotline.api.query.FlightAttentionApi.LateFlight;
-import hotline.api.view.FlightViews;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
+import hotline.flight.GridBlocks;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.Sortie;
+import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.own.PrivateStore;
@@ -23,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +48,8 @@ public final class LateFlights {
   private final ViewContext context;
   private final PrivateStore store;
   private final NoticeService notices;
-  private final PlanningService planning;
+  private final TrafficCollector traffic;
+  private final NearbyDangers dangers;
   private final FlownFlights flown;
   private volatile Result last = new Result(null, Map.of(), List.of());
 
@@ -55,13 +57,14 @@ public final class LateFlights {
       ViewContext context,
       PrivateStore store,
       NoticeService notices,
-      PlanningService planning,
-      FlownFlights flown) {
+      TrafficCollector traffic,
+      NearbyDangers dangers) {
     this.context = context;
     this.store = store;
     this.notices = notices;
-    this.planning = planning;
-    this.flown = flown;
+    this.traffic = traffic;
+    this.dangers = dangers;
+    flown = traffic.flown();
   }
 
   List<LateFlight> list() {
@@ -100,7 +103,7 @@ public final class LateFlights {
             ? sortie.airborneStays().indexOf(delay.progress().leg()) + 1
             : null;
     long shiftUs = stay == null ? lateUs : FlightDelay.longerStayUs(lateUs);
-    var found = new Findings(terms, nowUs, flown.all(terms));
+    var found = new Findings(terms, nowUs);
     if (!found.check(
         flight,
         stay == null ? airspace.retimed(shiftUs) : airspace.withLongerStay(stay, shiftUs))) {
@@ -115,6 +118,10 @@ public final class LateFlights {
               next.staysInBlocks(shiftUs, nowUs)
                   ? Optional.of(next.shiftedLocally(shiftUs))
                   : next.retimed(shiftUs));
+    }
+    // An aircraft that is reported early may be taxiing, so it is listed only if that matters.
+    if (!delay.isSeen() && lateUs < 0 && !found.isAnyNew) {
+      return Optional.empty();
     }
     Set<Object> named = new HashSet<>(last.warnings.getOrDefault(flight.versionRef(), Set.of()));
     named.addAll(found.conflicts);
@@ -133,7 +140,8 @@ public final class LateFlights {
             named.size(),
             followers.stream().map(each -> NoticeText.shortReference(each.entity())).toList(),
             found.ownFlights.stream().limit(CONFLICTS_NAMED_MAX).toList(),
-            stay));
+            stay,
+            List.copyOf(found.cautions)));
   }
 
   /** What the flights of one offer would meet after it has been accepted. */
@@ -141,42 +149,46 @@ public final class LateFlights {
     final Set<String> conflicts = new LinkedHashSet<>();
     final Set<Sentence> keepOuts = new LinkedHashSet<>();
     final Set<String> ownFlights = new LinkedHashSet<>();
+    final Set<Sentence> cautions = new LinkedHashSet<>();
+
+    /** Whether they would meet anything that they do not meet at their declared times. */
+    boolean isAnyNew;
+
     private final Terms terms;
     private final long nowUs;
-    private final List<FlownFlight> others;
 
-    Findings(Terms terms, long nowUs, List<FlownFlight> others) {
-      this.others = others;
+    Findings(Terms terms, long nowUs) {
       this.terms = terms;
       this.nowUs = nowUs;
     }
 
-    /** Checks the part of an amended flight that has yet to be flown; returns false if none has. */
+    /** Checks an amended flight, and returns false if no part of it has yet to be flown. */
     boolean check(Notice flight, Optional<FlightAirspace> amended) {
-      List<ExactVolume> ahead =
-          amended.stream()
-              .flatMap(each -> each.flown().volumes().stream())
-              .filter(each -> each.volume().times().endUs() > nowUs)
-              .toList();
-      if (ahead.isEmpty()) {
+      if (amended.isEmpty()
+          || GridBlocks.spanOf(amended.get().flown().volumes()).endUs() <= nowUs) {
         return false;
       }
       FlightAirspace present = notices.ownAirspace(flight.versionRef());
-      FlightAirspace next =
-          amended.filter(FlightAirspace::isBroad).orElse(FlightAirspace.exact(ahead));
-      if (!next.declared().equals(present.declared())) {
-        planning.previewAmendment(flight, next, terms).conflicts().stream()
-            .map(FlightViews.Conflict::otherReference)
-            .forEach(conflicts::add);
+      FlownFlight real = flown.flightOf(flight.versionRef(), present, null, terms);
+      FlownFlight next = real.with(amended.get(), Timing.DECLARED);
+      FlownFlight declared = real.with(present, Timing.DECLARED);
+      List<Finding> before = traffic.around(declared, terms).findingsOf(declared);
+      boolean amends = !next.airspace().declared().equals(present.declared());
+      for (Finding each : traffic.around(next, terms).findingsOf(next)) {
+        boolean isNew = !before.contains(each);
+        isAnyNew |= isNew && each.kind() != Kind.INTENDED;
+        if (each.kind() == Kind.KEEP_OUT && isNew) {
+          keepOuts.add(Sentence.of("obstacle.crosses", traffic.nameOf(each.source())));
+        } else if (each.kind() != Kind.KEEP_OUT && each.kind() != Kind.INTENDED) {
+          String reference = NoticeText.shortReference(each.source().flight().entity());
+          if (each.source().party().equals(context.party())) {
+            ownFlights.add(reference);
+          } else if (amends || isNew) {
+            conflicts.add(reference);
+          }
+        }
       }
-      planning.keepOutWarnings(ahead, terms).stream()
-          .filter(
-              Predicate.not(planning.keepOutWarnings(present.flown().volumes(), terms)::contains))
-          .forEach(keepOuts::add);
-      flown
-          .along(flight.entity(), ahead, terms)
-          .meetingsWith(others, nowUs)
-          .forEach(each -> ownFlights.add(NoticeText.shortReference(each.other())));
+      cautions.addAll(dangers.cautionsFor(next, terms));
       return true;
     }
   }

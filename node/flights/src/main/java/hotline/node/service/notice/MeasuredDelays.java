@@ -8,9 +8,9 @@ import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
 import hotline.flight.Itinerary;
 import hotline.flight.Itinerary.Progress;
+import hotline.flight.Timing;
 import hotline.line.LineState;
 import hotline.line.base.EntityId;
-import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -30,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
@@ -38,8 +39,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how late this party's aircraft are, from their tracks or else from the activation of
- * their flights. This class is thread-safe.
+ * Measures how late this party's aircraft are, from their tracks or else from the times of their
+ * take-offs. This class is thread-safe.
  */
 final class MeasuredDelays {
   /** The delays are measured at most this often, unless the record or a route changes. */
@@ -65,6 +66,10 @@ final class MeasuredDelays {
   record Delay(Notice flight, FlownRoute route, Progress progress, boolean isSeen, long foundUs) {
     long us() {
       return progress.delayUs();
+    }
+
+    Timing timing(Terms terms) {
+      return timingOf(route, us(), isSeen, terms);
     }
 
     /** Returns whether the aircraft is early, and should have reached the end of its flight. */
@@ -96,7 +101,10 @@ final class MeasuredDelays {
 
   Snapshot current() {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    long changeCount = context.read(LineState::appliedEntryCount) + store.localShiftCount();
+    long changeCount =
+        context.read(LineState::appliedEntryCount)
+            + store.localShiftCount()
+            + store.takeOffTimes().changeCount();
     Snapshot known = last;
     if (known.changeCount != changeCount || Math.abs(nowUs - known.atUs) >= REFRESH_US) {
       known = context.terms().map(terms -> measureAll(terms, nowUs, changeCount)).orElse(known);
@@ -124,8 +132,8 @@ final class MeasuredDelays {
             .map(each -> new EntityId(HexFormat.of().parseHex(each)))
             .collect(Collectors.toSet());
     for (Notice each : live.values()) {
-      if (each.state() == NoticeState.ACTIVATED && !seen.contains(each.entity())) {
-        fromActivation(each, nowUs).ifPresent(delay -> byFlight.putIfAbsent(each.entity(), delay));
+      if (!seen.contains(each.entity())) {
+        fromTakeOff(each, nowUs).ifPresent(delay -> byFlight.putIfAbsent(each.entity(), delay));
       }
     }
     return new Snapshot(nowUs, changeCount, byTrack, byFlight);
@@ -203,8 +211,16 @@ final class MeasuredDelays {
     if (known != null && airspace.isBroad() && itinerary.isAtEnd(known.progress, known.foundUs)) {
       return Optional.of(known);
     }
+    // An aircraft that is first seen in a stay keeps the delay of its take-off.
+    Progress last =
+        known != null
+            ? known.progress
+            : fromTakeOff(flight, nowUs)
+                .filter(each -> each.timing(terms).earliestUs() > 0)
+                .map(Delay::progress)
+                .orElse(null);
     return itinerary
-        .measure(fix, known == null ? null : known.progress, terms.separation())
+        .measure(fix, last, terms.separation())
         .map(progress -> new Delay(flight, airspace.flown(), progress, true, nowUs));
   }
 
@@ -228,21 +244,39 @@ final class MeasuredDelays {
         new TimeInterval(Micros.fromInstant(entered.start()), Micros.fromInstant(entered.end())));
   }
 
-  /**
-   * Takes the activation of an unseen flight for its take-off. That does not hold for a flight that
-   * was declared after its departure, or that has been amended since the activation. Nor does it
-   * hold for a broad flight, which is activated with its blocks.
-   */
-  private Optional<Delay> fromActivation(Notice flight, long nowUs) {
-    if (flight.index() > flight.stateIndex() || nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US) {
+  private Optional<Delay> fromTakeOff(Notice flight, long nowUs) {
+    if (nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US
+        || notices.takeOffTimes().find(flight).isEmpty()) {
       return Optional.empty();
     }
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
-    return itineraryOf(flight, airspace)
-        .departureUs()
-        .filter(departureUs -> !airspace.isBroad() && flight.saidUs() < departureUs)
-        .map(departureUs -> UntimelyFlight.activatedUs(flight, context) - departureUs)
-        .filter(us -> us > 0)
+    return takeOffDelayUs(flight, airspace.flown(), itineraryOf(flight, airspace))
         .map(us -> new Delay(flight, airspace.flown(), Progress.lateBy(us), false, nowUs));
+  }
+
+  private Optional<Long> takeOffDelayUs(Notice flight, FlownRoute route, Itinerary itinerary) {
+    OptionalLong atUs = notices.takeOffTimes().atStartOf(flight, route);
+    return itinerary.departureUs().filter(_ -> atUs.isPresent()).map(us -> atUs.getAsLong() - us);
+  }
+
+  /** Returns the timing that a flight has on a route, which need not be its present one. */
+  Timing timingOn(EntityId flight, FlownRoute route, Terms terms) {
+    Delay delay = current().byFlight.get(flight);
+    if (delay == null) {
+      return Timing.DECLARED;
+    }
+    return FlightDelay.carriedOver(delay.progress, delay.route, route)
+        .map(Progress::delayUs)
+        .or(() ->
+            delay.isSeen
+                ? Optional.empty()
+                : takeOffDelayUs(delay.flight, route, Itinerary.of(route)))
+        .map(us -> timingOf(route, us, delay.isSeen, terms))
+        .orElse(Timing.DECLARED);
+  }
+
+  private static Timing timingOf(FlownRoute route, long delayUs, boolean isSeen, Terms terms) {
+    long us = FlightDelay.appliedUs(route, delayUs, terms.separation());
+    return isSeen ? Timing.exactly(us) : Timing.ofReport(us, us);
   }
 }

@@ -57,12 +57,16 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds the views of notices, and executes the requests that change a notice's state or dispute
  * it. {@code PlanningService} handles declarations.
  */
 public final class NoticeService implements LineQueries.NoticeQueries {
+  private static final Logger LOG = LoggerFactory.getLogger(NoticeService.class);
+
   /** The maximum number of ended notices listed for each party. Older ones remain in the record. */
   private static final int LISTED_ENDED_NOTICES_MAX = 1_000;
 
@@ -73,6 +77,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   private final LineCrossingFinder crossingFinder;
   private final ShortNotice shortNotice;
   private final EnteredFlightViews enteredFlights;
+  private final TakeOffTimes takeOffTimes;
 
   public NoticeService(
       SigningContext context,
@@ -87,6 +92,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     this.store = store;
     this.conflictTracker = conflictTracker;
     enteredFlights = new EnteredFlightViews(context, store);
+    takeOffTimes = new TakeOffTimes(context, store, history);
+  }
+
+  public TakeOffTimes takeOffTimes() {
+    return takeOffTimes;
   }
 
   @Override
@@ -233,6 +243,14 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     if (outdated.isPresent() && (next == NoticeState.ENDED || next == NoticeState.ACTIVATED)) {
       return outdated.get();
     }
+    if (next != NoticeState.ENDED && notice.get().party().equals(context.party())) {
+      try {
+        takeOffTimes.onReport(notice.get());
+      } catch (IOException | UncheckedIOException e) {
+        // The report matters more, and the record will give the same time.
+        LOG.atWarn().setCause(e).log("cannot store the time of a take-off");
+      }
+    }
     NoticeRef ref = notice.get().versionRef();
     return submit(
         next == NoticeState.ENDED
@@ -358,8 +376,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             .map(each -> AircraftText.toPositionView(each, terms))
             .orElse(null),
         airspace.isBroad()
-            ? BroadFlights.toView(
-                airspace, store.takeOffs().findPast(notice.versionRef(), airspace).orElse(null))
+            ? BroadFlights.toView(airspace, takeOffTimes.find(notice).orElse(null))
             : null);
   }
 

@@ -6,7 +6,6 @@ import hotline.api.query.FlightAttentionApi.OwnMeeting;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.MeetingTable;
 import hotline.line.base.EntityId;
-import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
@@ -22,8 +21,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Lists the conflicts between this party's own flights, at their measured delays, and lets an
- * officer mark one as intended. It sends nothing. This class is thread-safe.
+ * Lists the conflicts between this party's own flights, at their declared and real times, and lets
+ * an officer mark one as intended. It sends nothing. This class is thread-safe.
  */
 public final class OwnMeetings {
   private static final int LISTED_MAX = 2_000;
@@ -56,28 +55,24 @@ public final class OwnMeetings {
     Result known = last;
     Terms terms = context.terms().orElse(null);
     if (terms != null && !inputs.equals(known.inputs)) {
-      MeetingTable table = known.table.updatedTo(flown.all(terms));
+      MeetingTable table = known.table.updatedTo(flown.recorded(terms));
       known =
           new Result(
               inputs,
               table,
-              table.entriesAt(delays.atUs()).stream()
-                  .limit(LISTED_MAX)
-                  .map(each -> toView(each, delays))
-                  .toList());
+              table.entriesAt(delays.atUs()).stream().limit(LISTED_MAX).map(this::toView).toList());
       last = known;
     }
     return known.meetings;
   }
 
-  private OwnMeeting toView(MeetingTable.Entry meeting, MeasuredDelays.Snapshot delays) {
+  private OwnMeeting toView(MeetingTable.Entry meeting) {
     Predicate<EntityId> isFlying =
         flight ->
-            delays.byFlight().containsKey(flight)
-                || context
-                    .read(state -> state.notices().findLive(flight))
-                    .filter(each -> each.state() != NoticeState.ACCEPTED)
-                    .isPresent();
+            context
+                .read(state -> state.notices().findLive(flight))
+                .filter(flown::isAirborne)
+                .isPresent();
     return new OwnMeeting(
         meeting.first().hex(),
         UndeclaredFlights.displayName(store, meeting.first()),

@@ -71,6 +71,7 @@ public final class PlanningService {
       PrivateStore store,
       NoticeService noticeService,
       ConflictViews conflicts,
+      TrafficCollector traffic,
       MessageService messageService,
       RunningTasks runningTasks,
       SecureRandom random) {
@@ -82,7 +83,7 @@ public final class PlanningService {
     this.runningTasks = runningTasks;
     this.random = random;
     this.conflicts = conflicts;
-    draftService = new DraftService(context, store, noticeService, conflicts);
+    draftService = new DraftService(context, store, noticeService, conflicts, traffic);
     turns = new AmendmentTurns(context, noticeService);
     flightReader = new FlightReader(context, store);
     broadFlights = new BroadFlights(context, detailExchange, store, noticeService);
@@ -386,7 +387,7 @@ public final class PlanningService {
         : reply;
   }
 
-  List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
+  private List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
     long nowUs = draftService.nowUs();
     return KeepOutCrossing.all(context, terms).stream()
         .filter(each -> each.isCrossedBy(volumes, nowUs))

@@ -5,6 +5,8 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.flight.Departure;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
@@ -14,11 +16,13 @@ import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.TakeOffStore.AcceptedTakeOff;
 import hotline.node.service.common.SigningContext;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -61,17 +65,19 @@ public final class TakeOffAmendments {
    * Applies an option. This method must be called from within {@link AmendmentTurns#amendNotice}.
    * An amendment that is refused as stale is not resubmitted, so that it can be checked again.
    *
+   * <p>An exact flight that is amended for a take-off now is not activated, because its amendment
+   * must first be recorded and checked; see {@link #activate}.
+   *
    * @param waitUs the time from a take-off now to that of the option
    */
   public Reply apply(
       Notice flight, Departure departure, Departure.Option option, long waitUs, Terms terms) {
     boolean activates = waitUs == 0 && !departure.airspace().isBroad();
     if (activates && !option.amends()) {
-      return activate(flight.versionRef());
+      return activate(flight.versionRef(), option);
     }
     NoticeRef next = option.amends() ? PlanningService.nextVersionRef(flight) : flight.versionRef();
     Optional<AcceptedTakeOff> earlier = store.takeOffs().find(flight.entity());
-    list.beingActivated.add(flight.entity());
     try {
       // This is stored first, so that a crash cannot leave an amendment without its item.
       store
@@ -87,11 +93,14 @@ public final class TakeOffAmendments {
       } else if (!reply.done()) {
         store.takeOffs().remove(flight.entity());
       }
-      return reply.done() && activates ? activateAfter(reply, next) : reply;
+      if (reply.done()
+          && (waitUs > 0 ? notices.takeOffTimes().find(flight).isPresent() : !activates)) {
+        OptionalLong atUs = waitUs > 0 ? OptionalLong.empty() : OptionalLong.of(option.takeOffUs());
+        notices.takeOffTimes().state(flight.entity(), option.airspace().flown(), atUs);
+      }
+      return reply;
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
-    } finally {
-      list.beingActivated.remove(flight.entity());
     }
   }
 
@@ -131,23 +140,46 @@ public final class TakeOffAmendments {
         context.statements()::submit);
   }
 
-  /**
-   * Activates an amended flight. If the amendment is still queued, the activation follows it in the
-   * outbox, and names its version so that it cannot take effect without it.
-   */
-  private Reply activateAfter(Reply amendment, NoticeRef amended) {
-    Reply activation = activate(amended);
-    return activation.done()
-        ? activation
-        : activation.withState(
-            activation.state(),
-            amendment.state() == Reply.State.QUEUED
-                ? activation.sentence()
-                : Sentence.of("take-off.not-activated").followedBy(activation.sentence()));
-  }
-
-  private Reply activate(NoticeRef flight) {
+  /** Stores the take-off of an exact flight, and activates the given version. */
+  public Reply activate(NoticeRef flight, Departure.Option option) {
+    try {
+      notices
+          .takeOffTimes()
+          .state(flight.entity(), option.airspace().flown(), OptionalLong.of(option.takeOffUs()));
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    }
     return notices.submit(
         new NoticeBody.ChangeState(flight.entity(), flight.version(), NoticeState.ACTIVATED));
+  }
+
+  /** Corrects or retracts the time at which a flight has taken off. */
+  public Reply correct(Notice flight, NoticeRequest.CorrectTakeOff request) {
+    FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
+    if (route.volumes().isEmpty()) {
+      return Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing"));
+    }
+    String name = list.nameOf(flight.entity());
+    try {
+      if (request.at() == null) {
+        notices.takeOffTimes().state(flight.entity(), route, OptionalLong.empty());
+        store.takeOffs().remove(flight.entity());
+        return Reply.ok(Sentence.of("take-off.retracted", name));
+      }
+      long atUs = context.inputReader().pastUs(request.at());
+      if (Math.abs(atUs - route.startUs()) > FlightDelay.DELAY_MAX_US) {
+        return Reply.refused(
+            RefusalCodes.NOT_UNDERSTOOD,
+            Sentence.of("take-off.impossible-time", Micros.toInstant(route.startUs())));
+      }
+      notices.takeOffTimes().state(flight.entity(), route, OptionalLong.of(atUs));
+      return Reply.ok(Sentence.of("take-off.stored", Micros.toInstant(atUs)));
+    } catch (BadInput input) {
+      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, input.sentence());
+    } catch (IOException e) {
+      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    } finally {
+      list.removeAnswer(flight.versionRef());
+    }
   }
 }

@@ -1,6 +1,7 @@
 package hotline.node.service.notice;
 
 import hotline.api.query.TakeOffApi;
+import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
@@ -58,7 +59,10 @@ public final class TakeOffList implements TakeOffApi {
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
 
   /** The flights that are being amended, and whose activation has yet to be signed. */
-  final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
+  private final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
+
+  /** The answers that no officer is waiting for, because they overtook an accepted take-off. */
+  private final Set<Long> unexpectedAnswers = ConcurrentHashMap.newKeySet();
 
   public TakeOffList(
       SigningContext context,
@@ -78,6 +82,32 @@ public final class TakeOffList implements TakeOffApi {
     answers.values().removeIf(each -> !isRecent(each));
     answers.put(flight, answer);
     changes.increment();
+  }
+
+  /**
+   * Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound.
+   */
+  public void showUnexpected(NoticeRef flight, TakeOffAnswer answer) {
+    unexpectedAnswers.removeIf(id -> answers.values().stream().noneMatch(each -> each.id() == id));
+    unexpectedAnswers.add(answer.id());
+    show(flight, answer);
+  }
+
+  /**
+   * Notes whether the activation of a flight is being prepared, so that it is not listed as
+   * missing.
+   */
+  public void setActivating(EntityId flight, boolean isActivating) {
+    if (isActivating ? beingActivated.add(flight) : beingActivated.remove(flight)) {
+      changes.increment();
+    }
+  }
+
+  /** Removes an answer that only says that the flight is being checked. */
+  public void removeIfChecking(NoticeRef flight) {
+    if (recentAnswer(flight).filter(each -> each.result() == TakeOffResult.CHECKING).isPresent()) {
+      removeAnswer(flight);
+    }
   }
 
   public void removeAnswer(NoticeRef flight) {
@@ -151,6 +181,15 @@ public final class TakeOffList implements TakeOffApi {
         .findFirst();
   }
 
+  @Override
+  public Optional<TakenOff> takenOff(String id) {
+    return notices
+        .findLiveNotice(id)
+        .filter(this::isOwn)
+        .flatMap(notices.takeOffTimes()::find)
+        .map(TakenOff::new);
+  }
+
   private boolean isOwn(Notice notice) {
     return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
   }
@@ -182,7 +221,8 @@ public final class TakeOffList implements TakeOffApi {
     }
     Set<String> flown = findFlown();
     return flights.stream()
-        .filter(each -> !activating.contains(each.entity()))
+        .filter(
+            each -> !activating.contains(each.entity()) || answers.containsKey(each.versionRef()))
         .flatMap(flight ->
             departureOf(flight, terms)
                 .map(each -> toView(flight, each, flown.contains(flight.entity().hex()), terms))
@@ -207,7 +247,12 @@ public final class TakeOffList implements TakeOffApi {
     // A reminder replaces an answer that was given while the flight was still waiting.
     TakeOffAnswer answer =
         stage == TakeOffStage.DUE ? null : recentAnswer(flight.versionRef()).orElse(null);
-    stage = answer == null ? stage : TakeOffStage.CHECKED;
+    if (answer != null) {
+      stage =
+          unexpectedAnswers.contains(answer.id())
+              ? TakeOffStage.NOT_ACTIVATED
+              : TakeOffStage.CHECKED;
+    }
     return stage == null
         ? null
         : new TakeOff(

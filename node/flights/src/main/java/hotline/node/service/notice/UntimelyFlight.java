@@ -2,8 +2,9 @@ package hotline.node.service.notice;
 
 import hotline.airspace.Extent;
 import hotline.airspace.TimeInterval;
+import hotline.flight.KnownTraffic;
+import hotline.flight.Timing;
 import hotline.line.body.NoticeState;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
@@ -25,8 +26,6 @@ import java.util.Optional;
  *     held. All extents of a broad sortie are among them, because they have one period.
  */
 public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace) {
-  /** How long before its start a flight may be activated, for example while it taxis. */
-  private static final long EARLY_TOLERANCE_US = Duration.ofMinutes(15).toNanos() / 1_000;
 
   private static final long LATE_TOLERANCE_US = Duration.ofSeconds(30).toNanos() / 1_000;
   static final long HOLD_US = Duration.ofHours(1).toNanos() / 1_000;
@@ -59,7 +58,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
   }
 
   /** Returns when the present version of a notice was first reported to be airborne. */
-  static long activatedUs(Notice notice, ViewContext context) {
+  private static long activatedUs(Notice notice, ViewContext context) {
     return Math.max(
         notice.saidUs(),
         context
@@ -70,7 +69,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
   }
 
   private static Optional<UntimelyFlight> asEarly(Notice notice, long activatedUs) {
-    if (notice.startUs() - activatedUs <= EARLY_TOLERANCE_US) {
+    if (notice.startUs() - activatedUs <= Timing.TAXI_MAX_US) {
       return Optional.empty();
     }
     List<Extent> first =
@@ -106,14 +105,17 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
     return heldAirspace().widenedBy(terms.minima().largest(), terms.granularity());
   }
 
-  /** Returns whether any of the volumes enters the result of {@link #surroundings}. */
-  public static boolean isEntered(Extents surroundings, List<ExactVolume> volumes, Terms terms) {
-    return volumes.stream()
-        .anyMatch(each -> surroundings.intersects(each, terms.separation().datumMarginFt()));
-  }
-
-  /** Returns the notice as if it had declared the held airspace. */
-  Notice asDeclared() {
+  /** Returns the notice of a finding as if it had declared the airspace in which it may be met. */
+  static Notice asFlown(Notice notice, KnownTraffic.Finding finding, ViewContext context) {
+    List<Extent> extents =
+        findHeld(context).stream()
+            .filter(each ->
+                finding.kind() == KnownTraffic.Kind.HELD
+                    && each.notice.entity().equals(notice.entity()))
+            .map(each -> each.heldAirspace.list())
+            .findAny()
+            .orElseGet(() ->
+                finding.otherTiming().relativeTo(finding.ownTiming()).applyTo(notice.extents()));
     return new Notice(
         notice.entity(),
         notice.party(),
@@ -121,7 +123,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
         notice.state(),
         notice.mode(),
         notice.category(),
-        heldAirspace.list(),
+        extents,
         notice.commitment(),
         notice.leaves(),
         notice.answers(),

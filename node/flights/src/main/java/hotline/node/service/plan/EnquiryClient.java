@@ -1,9 +1,11 @@
 package hotline.node.service.plan;
 
 import hotline.airspace.AgreedMinima;
+import hotline.airspace.Extent;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.flight.PlannerFlights;
+import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.DetailAnswer;
@@ -21,6 +23,7 @@ import hotline.node.base.Threads;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.RateLimitedException;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
 import hotline.text.Sentence;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +117,11 @@ final class EnquiryClient {
                 levelChangeFt,
                 canChangeTime ? Math.max(limits.limitUs(), Math.abs(offset.us())) : 0,
                 terms.granularity());
-    return Enquiries.planEnquiriesCovering(reach.list(), terms.granularity(), terms.limits())
+    return enquiriesCovering(reach.list(), terms);
+  }
+
+  private static List<Extents> enquiriesCovering(List<Extent> extents, Terms terms) {
+    return Enquiries.planEnquiriesCovering(extents, terms.granularity(), terms.limits())
         .orElseThrow(() ->
             new RefusedException(
                 WithholdReason.ENQUIRY_TOO_WIDE.code(), Sentence.of("notice.shift-too-large")));
@@ -142,8 +150,60 @@ final class EnquiryClient {
   List<Notice> fetchNearbyVolumes(
       Extents extents, Terms terms, Map<String, Sentence> failuresByParty)
       throws RateLimitedException {
+    return fetchVolumes(extents, _ -> true, terms, failuresByParty);
+  }
+
+  /**
+   * Obtains the volumes that a flight can meet only because it, or the other flight, is early or
+   * late. Each enquiry names only the notices for which it is needed.
+   *
+   * @param timing the flight's timing, as far as other parties may learn it
+   */
+  void fetchVolumesAtRealTimes(
+      List<Extent> reach,
+      Timing timing,
+      List<TrafficCollector.Retimed> retimed,
+      Terms terms,
+      Map<String, Sentence> failuresByParty)
+      throws RateLimitedException {
+    if (!timing.isAsDeclared()) {
+      for (Extents each : enquiriesAt(timing, reach, terms)) {
+        var _ = fetchNearbyVolumes(each, terms, failuresByParty);
+      }
+    }
+    for (Timing own : timing.withDeclared()) {
+      for (TrafficCollector.Retimed other : retimed) {
+        if (TrafficCollector.isWithin(other, own.applyTo(reach), terms)) {
+          for (Extents each : enquiriesAt(own.relativeTo(other.timing()), reach, terms)) {
+            var _ =
+                fetchVolumes(
+                    each,
+                    it -> it.entity().equals(other.notice().entity()),
+                    terms,
+                    failuresByParty);
+          }
+        }
+      }
+    }
+  }
+
+  private static List<Extents> enquiriesAt(Timing timing, List<Extent> reach, Terms terms) {
+    long stepUs = terms.granularity().timeUs();
+    var rounded =
+        new Timing(
+            stepUs * Math.floorDiv(timing.earliestUs(), stepUs),
+            stepUs * Math.ceilDiv(timing.latestUs(), stepUs));
+    return enquiriesCovering(rounded.applyTo(reach), terms);
+  }
+
+  private List<Notice> fetchVolumes(
+      Extents extents,
+      Predicate<Notice> isWanted,
+      Terms terms,
+      Map<String, Sentence> failuresByParty)
+      throws RateLimitedException {
     for (int tries = 1; ; tries++) {
-      List<Notice> nearby = findNearbyNotices(extents, terms);
+      List<Notice> nearby = findNearbyNotices(extents, terms).stream().filter(isWanted).toList();
       var noticesToRequest = findUnansweredByParty(nearby, extents, terms);
       boolean noticesStillCurrent = true;
       for (var party : noticesToRequest.entrySet()) {
@@ -171,15 +231,6 @@ final class EnquiryClient {
           RECORD_CATCH_UP_DELAY.plus(
               roundTripByParty.apply(context.keyring().host()).multipliedBy(2)));
     }
-  }
-
-  /** Returns the notices within the extents for which no stored answer covers those extents. */
-  List<Notice> findUnanswered(Extents extents, Terms terms) {
-    long nowUs = Micros.fromInstant(context.clock().instant());
-    return findNearbyNotices(extents, terms).stream()
-        .filter(each ->
-            !hasStoredAnswerFor(extents, DetailExchange.toRecordedNotice(each, nowUs), terms))
-        .toList();
   }
 
   List<Notice> findNearbyNotices(Extents extents, Terms terms) {
@@ -259,7 +310,7 @@ final class EnquiryClient {
     });
   }
 
-  boolean hasStoredAnswerFor(Extents extents, RecordedNotice notice, Terms terms) {
+  private boolean hasStoredAnswerFor(Extents extents, RecordedNotice notice, Terms terms) {
     try {
       return detailExchange.unansweredExtents(extents, notice, terms).isEmpty();
     } catch (IOException e) {

@@ -5,6 +5,8 @@ import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
@@ -15,6 +17,7 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.node.base.Micros;
 import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;
@@ -25,9 +28,11 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
@@ -51,12 +56,16 @@ public final class FlightAdvisor {
    * @param ownLevel the nearest free own level of a flight that is in another party's levels
    * @param lastResort describes a move into another party's levels, if no other avoids the
    *     conflicts
+   * @param ownFlights the references of this party's flights that it meets
+   * @param cautions what else the officer must know about the flight and its alternative
    */
   public record Advice(
       List<FoundConflict> conflicts,
       Optional<Alternative> alternative,
       Optional<Alternative> ownLevel,
-      Optional<Sentence> lastResort) {}
+      Optional<Sentence> lastResort,
+      List<String> ownFlights,
+      List<Sentence> cautions) {}
 
   /** A conflict with another party's notice. */
   public record FoundConflict(Notice other, Conflict conflict) {}
@@ -76,6 +85,7 @@ public final class FlightAdvisor {
    * @param endAtOpposedLevel whether the only move leads to a level for the opposite direction
    * @param ownLevel the first move, if it leads from another party's levels to own ones
    * @param lastResort a move into another party's levels, if there is no other
+   * @param cautions what the officer must know about any of the moves
    */
   record FoundMoves(
       List<Displacement> moves,
@@ -83,7 +93,8 @@ public final class FlightAdvisor {
       boolean isLinked,
       boolean endAtOpposedLevel,
       Optional<Displacement> ownLevel,
-      Optional<AllocatedMoves.LastResort> lastResort) {}
+      Optional<AllocatedMoves.LastResort> lastResort,
+      List<Sentence> cautions) {}
 
   private final TrafficSurvey.Factory surveyFactory;
 
@@ -117,62 +128,84 @@ public final class FlightAdvisor {
         amendedNoticeId == null
             ? FlightLocks.NONE
             : surveyFactory.store().moveRestrictions().locksOf(amendedNoticeId);
+    TrafficSurvey survey = surveyFactory.newSurvey(false);
+    NoticeRef ref = replaced == null ? DRAFT_NOTICE_REF : replaced.versionRef();
     MovableFlight flight =
         new MovableFlight(
-            DRAFT_NOTICE_REF,
+            surveyFactory.flown().flightOf(ref, airspace, entered, survey.terms()),
             replaced,
-            airspace,
             Displacement.NONE,
             locks,
             entered,
             awaitsPermission(replaced, entered),
-            Micros.fromInstant(surveyFactory.context().clock().instant()));
-    TrafficSurvey survey = surveyFactory.newSurvey(false);
+            Micros.fromInstant(surveyFactory.context().clock().instant()),
+            replaced != null && surveyFactory.flown().isAirborne(replaced));
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
         KnownVolumes.of(survey.otherPartyVolumes(), survey.terms())
-            .conflictsOf(new NoticeVolumes(DRAFT_NOTICE_REF, airspace.declared()))
+            .conflictsOf(new NoticeVolumes(ref, airspace.declared()))
             .stream()
             .map(each -> new FoundConflict(survey.otherPartyNotice(each.other()), each))
             .toList();
-    if (conflicts.isEmpty() && !survey.levels().checkOf(DRAFT_NOTICE_REF).intrudes()) {
-      return new Advice(conflicts, Optional.empty(), Optional.empty(), Optional.empty());
+    TrafficCollector traffic = surveyFactory.traffic();
+    List<Finding> own =
+        traffic
+            .around(flight.flown(), survey.terms())
+            .compare(
+                flight.flown(),
+                0,
+                it ->
+                    it.source().notice() != null
+                        && it.source().party().equals(surveyFactory.context().party())
+                        && it.kind() != Kind.INTENDED)
+            .findingsAfter(0);
+    List<String> ownFlights =
+        own.stream().map(it -> PlanText.shortReference(it.source().flight())).distinct().toList();
+    Set<Sentence> cautions =
+        new LinkedHashSet<>(List.of(traffic.name("notice.check.own-flights", own.stream())));
+    cautions.addAll(surveyFactory.dangers().cautionsFor(flight.flown(), survey.terms()));
+    Optional<Alternative> alternative = Optional.empty();
+    Optional<Alternative> ownLevel = Optional.empty();
+    Optional<Sentence> lastResort = Optional.empty();
+    if (!conflicts.isEmpty() || survey.levels().checkOf(ref).intrudes()) {
+      PlanningProblem<NoticeRef> problem = problemOfDraft(flight, survey);
+      ownLevel =
+          survey
+              .levels()
+              .findOwnLevel(problem, flight)
+              .flatMap(move -> toAlternative(flight, move, false));
+      if (!conflicts.isEmpty()) {
+        alternative =
+            ownLevel.or(() ->
+                moveThatResolvesAllConflicts(Planner.resolveOne(problem, ref))
+                    .flatMap(move ->
+                        toAlternative(
+                            flight, move, Planner.endsAtOpposedLevel(problem, ref, move))));
+        lastResort =
+            alternative.isPresent()
+                ? lastResort
+                : survey
+                    .levels()
+                    .findLastResort(problem, ref)
+                    .map(AllocatedMoves.LastResort::describeForDraft);
+      }
     }
-    Map<NoticeRef, Extents> ownExtentsByNotice =
-        OwnTraffic.extentsByNotice(surveyFactory.context());
-    ownExtentsByNotice.keySet().removeIf(each -> each.entity().equals(amendedNoticeId));
-    ownExtentsByNotice.put(
-        DRAFT_NOTICE_REF, Extents.enclosing(airspace.declared(), survey.terms().granularity()));
-    PlanningProblem<NoticeRef> problem =
-        forbidding(
-            survey.toPlanningProblemForSearch(ownExtentsByNotice),
-            move -> !canBeEntered(flight, move));
-    Optional<Alternative> ownLevel =
-        survey
-            .levels()
-            .findOwnLevel(problem, flight)
-            .flatMap(move -> toAlternative(flight, move, false));
-    if (conflicts.isEmpty()) {
-      return new Advice(conflicts, Optional.empty(), ownLevel, Optional.empty());
-    }
-    Optional<Alternative> alternative =
-        ownLevel.or(() ->
-            moveThatResolvesAllConflicts(Planner.resolveOne(problem, DRAFT_NOTICE_REF))
-                .flatMap(move ->
-                    toAlternative(
-                        flight,
-                        move,
-                        Planner.endsAtOpposedLevel(problem, DRAFT_NOTICE_REF, move))));
+    alternative
+        .map(each -> new Displacement(each.feet(), TimeUnit.SECONDS.toMicros(each.seconds())))
+        .ifPresent(
+            move -> cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory)));
+    cautions.removeIf(Sentence::isEmpty);
     return new Advice(
-        conflicts,
-        alternative,
-        ownLevel,
-        alternative.isPresent()
-            ? Optional.empty()
-            : survey
-                .levels()
-                .findLastResort(problem, DRAFT_NOTICE_REF)
-                .map(AllocatedMoves.LastResort::describeForDraft));
+        conflicts, alternative, ownLevel, lastResort, ownFlights, List.copyOf(cautions));
+  }
+
+  private PlanningProblem<NoticeRef> problemOfDraft(MovableFlight draft, TrafficSurvey survey) {
+    Map<NoticeRef, Extents> ownExtentsByNotice = surveyFactory.flown().extentsByNotice();
+    ownExtentsByNotice.keySet().removeIf(each -> each.entity().equals(draft.ref().entity()));
+    ownExtentsByNotice.put(
+        draft.ref(), Extents.enclosing(draft.airspace().declared(), survey.terms().granularity()));
+    return forbidding(
+        survey.toPlanningProblemForSearch(ownExtentsByNotice), move -> !canBeEntered(draft, move));
   }
 
   private static Optional<Alternative> toAlternative(
@@ -231,7 +264,7 @@ public final class FlightAdvisor {
     TrafficSurvey survey = surveyFactory.newSurvey(false);
     survey.addFlightRetryingOnRateLimit(flight);
     PlanningProblem<NoticeRef> problem =
-        survey.toPlanningProblemForSearch(OwnTraffic.extentsByNotice(surveyFactory.context()));
+        survey.toPlanningProblemForSearch(surveyFactory.flown().extentsByNotice());
     Optional<Displacement> ownLevel = survey.levels().findOwnLevel(problem, flight);
     List<Displacement> moves =
         Stream.concat(
@@ -263,7 +296,12 @@ public final class FlightAdvisor {
             && moves.stream()
                 .anyMatch(each -> Planner.endsAtOpposedLevel(problem, flight.ref(), each)),
         ownLevel,
-        lastResort);
+        lastResort,
+        Stream.concat(moves.stream(), lastResort.map(AllocatedMoves.LastResort::move).stream())
+            .flatMap(
+                move -> MoveCautions.of(Map.of(flight.ref(), move), survey, surveyFactory).stream())
+            .distinct()
+            .toList());
   }
 
   /**

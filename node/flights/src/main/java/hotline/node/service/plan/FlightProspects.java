@@ -7,16 +7,19 @@ import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
-import hotline.flight.MoveOutlook;
-import hotline.flight.MoveOutlook.Contact;
-import hotline.flight.MoveOutlook.Gap;
+import hotline.flight.KnownTraffic;
+import hotline.flight.KnownTraffic.Comparison;
+import hotline.flight.KnownTraffic.Contact;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.service.guidance.TerrainConstraints;
-import hotline.node.service.plan.OutlookSurvey.Source;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -40,16 +43,16 @@ final class FlightProspects {
   private static final int LEVEL_STEPS = 4;
   private static final long FLIGHT_LEVEL_SPACING_FEET = 1_000;
   private static final int NEARBY_MAX = 40;
-  private static final int NAMED_MAX = 4;
 
   private final MovableFlight flight;
   private final Terms terms;
   private final List<Sentence> blindSpots;
   private final long levelStepFeet;
   private final TerrainConstraints terrain;
-  private final MoveOutlook<Source> outlook;
+  private final TrafficCollector collector;
+  private final KnownTraffic traffic;
   private final Map<Displacement, Optional<FlightAirspace>> movedFlights = new HashMap<>();
-  private final Map<Displacement, MoveOutlook<Source>.Comparison> comparisons = new HashMap<>();
+  private final Map<Displacement, Comparison> comparisons = new HashMap<>();
 
   /**
    * Reads the traffic around a flight.
@@ -75,11 +78,11 @@ final class FlightProspects {
     Extents reach =
         Extents.enclosingWithMinima(
                 airspace.declared(), terms.minima(), climbMaxFeet(), terms.granularity())
-            .widenedForShifts(
-                climbMaxFeet() + marginFt,
-                Math.max(delayMaxUs(), Math.abs(flight.delayUs())),
-                terms.granularity());
-    outlook = OutlookSurvey.within(reach, node, flight, terms);
+            .widenedForShifts(climbMaxFeet() + marginFt, delayMaxUs(), terms.granularity());
+    collector = node.traffic();
+    traffic =
+        collector.within(
+            TrafficCollector.atBothTimes(reach.list(), flight.flown().timing()), terms);
   }
 
   /** The planner can propose a move from one of its limits to the other. */
@@ -97,7 +100,7 @@ final class FlightProspects {
 
   /** Returns whether the flight may be in the air, so that only the planner can check a move. */
   boolean hasStarted() {
-    return flight.isActivated() || flight.delayUs() != 0 || takeOffUs() <= flight.readAtUs();
+    return flight.isAirborne() || takeOffUs() <= flight.readAtUs();
   }
 
   /** Returns whether a move is one that the board offers, or that the planner could propose. */
@@ -168,72 +171,125 @@ final class FlightProspects {
         new SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move)), finding);
   }
 
-  private Finding findingOf(MoveOutlook<Source>.Comparison comparison, long delayUs) {
-    if (comparison.conflictsAfter(delayUs).findAny().isPresent()) {
+  private Finding findingOf(Comparison comparison, long delayUs) {
+    if (conflictsOf(comparison, delayUs).findAny().isPresent()) {
       return Finding.CONFLICT;
     }
-    return blindSpots.isEmpty() && comparison.gapsAfter(delayUs).findAny().isEmpty()
+    return blindSpots.isEmpty() && doubtsOf(comparison, delayUs).findAny().isEmpty()
         ? Finding.NO_KNOWN_CONFLICT
         : Finding.NOT_KNOWN;
   }
 
-  private MoveOutlook<Source>.Comparison comparisonOf(Displacement move) {
+  private static Stream<Contact> conflictsOf(Comparison comparison, long delayUs) {
+    return comparison
+        .contactsAfter(delayUs)
+        .filter(it -> it.finding().kind().isObstacle() && it.finding().kind() != Kind.HELD);
+  }
+
+  /** Returns the flights that may be in the way, but whose places are not known. */
+  private static Stream<KnownTraffic.Finding> doubtsOf(Comparison comparison, long delayUs) {
+    return Stream.concat(
+        comparison
+            .contactsAfter(delayUs)
+            .map(Contact::finding)
+            .filter(each -> each.kind() == Kind.HELD),
+        comparison.unknownAfter(delayUs));
+  }
+
+  private Comparison comparisonOf(Displacement move) {
     return comparisons.computeIfAbsent(move, _ -> compare(after(move).orElseThrow(), 0));
   }
 
-  private MoveOutlook<Source>.Comparison compare(FlightAirspace airspace, long spreadUs) {
-    return outlook.compare(airspace.declared(), routeOf(airspace), spreadUs);
+  private Comparison compare(FlightAirspace airspace, long spreadUs) {
+    return traffic.compare(flight.flown().with(airspace), spreadUs, _ -> true);
   }
 
-  private List<ExactVolume> routeOf(FlightAirspace airspace) {
-    return flight.atItsDelay(airspace.flown().volumes());
+  Stream<Contact> conflictsAfter(Displacement move) {
+    return conflictsOf(comparisonOf(move), 0);
   }
 
-  Stream<Contact<Source>> conflictsAfter(Displacement move) {
-    return comparisonOf(move).conflictsAfter(0);
+  /** Returns what the flight meets where it is, apart from the gaps in what is known. */
+  Stream<KnownTraffic.Finding> presentFindings() {
+    return comparisonOf(Displacement.NONE).contactsAfter(0).map(Contact::finding);
+  }
+
+  /** Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. */
+  boolean isImprovedBy(Displacement move) {
+    Map<KnownTraffic.Finding, Long> before = durationsUsAfter(Displacement.NONE);
+    Map<KnownTraffic.Finding, Long> after = durationsUsAfter(move);
+    return countSources(after) < countSources(before)
+        && after.entrySet().stream()
+            .allMatch(it ->
+                before.containsKey(it.getKey())
+                    && (it.getKey().kind() == Kind.KEEP_OUT
+                        || it.getValue() <= before.get(it.getKey())));
+  }
+
+  private static long countSources(Map<KnownTraffic.Finding, Long> findings) {
+    return findings.keySet().stream().map(KnownTraffic.Finding::source).distinct().count();
+  }
+
+  private Map<KnownTraffic.Finding, Long> durationsUsAfter(Displacement move) {
+    Map<KnownTraffic.Finding, Long> durationsUs = new HashMap<>();
+    Map<KnownTraffic.Finding, Long> endsUs = new HashMap<>();
+    conflictsAfter(move)
+        .sorted(Comparator.comparingLong(each -> each.times().startUs()))
+        .forEachOrdered(each -> {
+          long fromUs = Math.max(each.times().startUs(), endsUs.getOrDefault(each.finding(), 0L));
+          durationsUs.merge(each.finding(), Math.max(0, each.times().endUs() - fromUs), Long::sum);
+          endsUs.merge(each.finding(), each.times().endUs(), Math::max);
+        });
+    return durationsUs;
+  }
+
+  /** Returns whether everything that could be in the way after a move is known. */
+  boolean isKnownAfter(Displacement move) {
+    return blindSpots.isEmpty() && doubtsOf(comparisonOf(move), 0).findAny().isEmpty();
   }
 
   /** Says what is in the way after a move, and what is not known. */
   List<Sentence> reasonsAfter(Displacement move) {
+    Set<KnownTraffic.Source> inTheWay = sourcesInTheWayAfter(move);
     List<Sentence> reasons = new ArrayList<>();
-    List<Source> inTheWay = conflictsAfter(move).map(Contact::id).toList();
-    name("board.why.conflict", inTheWay.stream()).ifPresent(reasons::add);
-    name(
+    reasons.add(collector.name("board.why.conflict", conflictsAfter(move).map(Contact::finding)));
+    reasons.add(
+        collector.name(
             "board.why.not-known",
-            comparisonOf(move).gapsAfter(0).map(Gap::id).filter(each -> !inTheWay.contains(each)))
-        .ifPresent(reasons::add);
+            doubtsOf(comparisonOf(move), 0).filter(each -> !inTheWay.contains(each.source()))));
     reasons.addAll(blindSpots);
+    reasons.removeIf(Sentence::isEmpty);
     return reasons;
   }
 
-  private static Optional<Sentence> name(String key, Stream<Source> sources) {
-    List<Sentence> all = sources.distinct().map(Source::name).toList();
-    List<Sentence> named = new ArrayList<>(all.subList(0, Math.min(all.size(), NAMED_MAX)));
-    if (all.size() > NAMED_MAX) {
-      named.add(Sentence.verbatim("+" + (all.size() - NAMED_MAX)));
-    }
-    return all.isEmpty()
-        ? Optional.empty()
-        : Optional.of(Sentence.of(key, Sentence.join(", ", named)));
+  private Set<KnownTraffic.Source> sourcesInTheWayAfter(Displacement move) {
+    return conflictsAfter(move).map(each -> each.finding().source()).collect(Collectors.toSet());
   }
 
   /** Returns what is near the flight before or after a move, beginning with its conflicts. */
   List<Nearby> nearbyAfter(Displacement move) {
-    List<FlightAirspace> both =
-        Stream.of(Displacement.NONE, move).distinct().flatMap(it -> after(it).stream()).toList();
-    List<ExactVolume> route = both.stream().flatMap(each -> routeOf(each).stream()).toList();
-    Set<Source> inTheWay = conflictsAfter(move).map(Contact::id).collect(Collectors.toSet());
+    List<FlownFlight> both =
+        Stream.of(Displacement.NONE, move)
+            .distinct()
+            .flatMap(it -> after(it).stream())
+            .map(flight.flown()::with)
+            .toList();
+    List<ExactVolume> route =
+        both.stream()
+            .flatMap(each ->
+                FlightDelay.delayed(each.airspace().flown().volumes(), each.delayUs()).stream())
+            .toList();
+    Set<KnownTraffic.Source> inTheWay = sourcesInTheWayAfter(move);
     Stream<Nearby> known =
-        outlook
-            .near(both.stream().flatMap(each -> each.declared().stream()).toList(), route)
-            .stream()
-            .sorted(Comparator.comparing(each -> !inTheWay.contains(each.id())))
-            .map(OutlookShapes::of);
+        traffic.near(both).stream()
+            .sorted(Comparator.comparing(each -> !inTheWay.contains(each.source())))
+            .map(each -> OutlookShapes.of(each, collector.nameOf(each.source())));
     Stream<Nearby> unknown =
         levelMoves(move.us())
-            .flatMap(each -> comparisonOf(each).gapsAfter(0))
+            .flatMap(each -> doubtsOf(comparisonOf(each), 0))
             .distinct()
-            .map(OutlookShapes::of);
+            .map(each ->
+                OutlookShapes.of(each, traffic.extentsOf(each), collector.nameOf(each.source())))
+            .distinct();
     return Stream.concat(
             Stream.concat(known, unknown).limit(NEARBY_MAX),
             OutlookShapes.allocationsAlong(route, terms).stream().limit(NEARBY_MAX))

@@ -4,12 +4,10 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
-import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
@@ -18,7 +16,6 @@ import hotline.node.own.VolumeRequests;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -33,31 +30,18 @@ import org.jspecify.annotations.Nullable;
  *     planner proposes no move until an officer permits it
  * @param readAtUs when the flight was read. A move is checked and declared as of this time, so that
  *     both agree on the legs that an airborne flight has yet to fly
- * @param delayUs how much later than its route the aircraft is flying, as far as that is measured
+ * @param isAirborne whether a change of level needs a way to the new level. Unlike {@link
+ *     #isActivated}, this can be private, so no enquiry may depend on it
  */
 record MovableFlight(
-    NoticeRef ref,
+    FlownFlight flown,
     @Nullable Notice notice,
-    FlightAirspace airspace,
     Displacement offset,
     FlightLocks locks,
     NoticeRequest.@Nullable Declare entered,
     boolean awaitsPermission,
     long readAtUs,
-    long delayUs) {
-
-  /** Creates a flight without a measured delay. */
-  MovableFlight(
-      NoticeRef ref,
-      @Nullable Notice notice,
-      FlightAirspace airspace,
-      Displacement offset,
-      FlightLocks locks,
-      NoticeRequest.@Nullable Declare entered,
-      boolean awaitsPermission,
-      long readAtUs) {
-    this(ref, notice, airspace, offset, locks, entered, awaitsPermission, readAtUs, 0);
-  }
+    boolean isAirborne) {
 
   /**
    * Reads a declared flight from the private database.
@@ -72,18 +56,30 @@ record MovableFlight(
         throw volumesMissingException();
       }
       return new MovableFlight(
-          notice.versionRef(),
+          node.flown().flightOf(notice.versionRef(), airspace, null, node.terms()),
           notice,
-          airspace,
           store.moveRestrictions().totalDisplacement(notice.versionRef()),
           store.moveRestrictions().locksOf(notice.entity()),
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
           store.enteredFlights().awaitsPermission(notice.versionRef()),
           Micros.fromInstant(node.context().clock().instant()),
-          node.flown().delaysUs().getOrDefault(notice.versionRef(), 0L));
+          node.flown().isAirborne(notice));
     } catch (IOException e) {
       throw diskFailureException(e);
     }
+  }
+
+  NoticeRef ref() {
+    return flown.ref();
+  }
+
+  FlightAirspace airspace() {
+    return flown.airspace();
+  }
+
+  /** Returns whether the aircraft is known to be early or late. */
+  boolean isOffItsTime() {
+    return !flown.timing().isAsDeclared();
   }
 
   static RefusedException volumesMissingException() {
@@ -109,54 +105,40 @@ record MovableFlight(
 
   /** Returns this flight with its blocks in place of its private route. */
   MovableFlight withoutRoute() {
-    return airspace.isBroad()
+    return airspace().isBroad()
         ? new MovableFlight(
-            ref,
+            flown.withoutRoute(),
             notice,
-            airspace.withoutRoute(),
             offset,
             locks,
             NoticeRequest.Declare.builder("")
-                .volumes(VolumeRequests.toRequestVolumes(airspace.declared()))
+                .volumes(VolumeRequests.toRequestVolumes(airspace().declared()))
                 .build(),
             awaitsPermission,
-            readAtUs)
+            readAtUs,
+            isActivated())
         : this;
   }
 
   /** Returns the time from which a move changes the levels of a sortie's legs. */
   long movesFromUs() {
-    return isActivated() ? readAtUs - delayUs : Sortie.BEFORE_FLIGHT_US;
+    return isAirborne ? readAtUs - Math.max(0, flown.delayUs()) : Sortie.BEFORE_FLIGHT_US;
   }
 
   /** Returns the airspace after a move, or empty if the move is impossible. */
   Optional<FlightAirspace> after(Displacement move) {
-    return airspace.moved(move, movesFromUs());
-  }
-
-  /** Returns some volumes of this flight at the time at which its aircraft flies them. */
-  List<ExactVolume> atItsDelay(List<ExactVolume> volumes) {
-    return FlightDelay.delayed(volumes, delayUs);
-  }
-
-  /** Returns whether this flight, if it is among the given ones, meets another after a move. */
-  boolean meetsAnyAfter(Displacement move, List<FlownFlight> flights) {
-    return flights.stream()
-        .filter(each -> each.id().equals(ref.entity()))
-        .flatMap(own ->
-            after(move).map(moved -> own.along(atItsDelay(moved.flown().volumes()))).stream())
-        .anyMatch(moved -> !moved.meetingsWith(flights, readAtUs).isEmpty());
+    return airspace().moved(move, movesFromUs());
   }
 
   /**
-   * Returns the airspace after a move, with the blocks that protect an activated flight on its way
+   * Returns the airspace after a move, with the blocks that protect an airborne flight on its way
    * to the new level.
    *
    * @param clearedByUs the time by which the move is applied
    */
   Optional<FlightAirspace> afterLevelChange(Displacement move, long clearedByUs) {
-    return isActivated()
-        ? airspace.movedInFlight(move, readAtUs, clearedByUs, delayUs)
+    return isAirborne
+        ? airspace().movedInFlight(move, readAtUs, clearedByUs, flown.delayUs())
         : after(move);
   }
 

@@ -4,18 +4,21 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.FlightMoves;
 import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.node.base.BoundedMap;
-import hotline.node.base.Micros;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Searches for the alternative moves of single flights, and caches the recent results. A search
@@ -49,9 +52,10 @@ final class MoveSearches {
     Sentence caution = null;
     FlightMoves.SuggestedMove ownLevel = null;
     try {
-      boolean meetsOwnFlight = meetsOwnFlight(notice);
+      List<Finding> endable = findEndable(notice);
+      boolean meetsOwnFlight = endable.stream().anyMatch(each -> each.kind() == Kind.OWN_FLIGHT);
       Optional<FlightAdvisor.FoundMoves> parting =
-          meetsOwnFlight ? findPartingMoves(notice) : Optional.empty();
+          endable.isEmpty() ? Optional.empty() : findPartingMoves(notice);
       FlightAdvisor.FoundMoves found =
           parting.orElseGet(() -> advisor.findConflictFreeMoves(notice, MOVES_MAX));
       moves = found.moves().stream().map(MoveSearches::toView).toList();
@@ -66,10 +70,12 @@ final class MoveSearches {
       } else if (found.endAtOpposedLevel()) {
         caution = Sentence.of("plan.opposite-level.one");
       }
+      List<Sentence> cautions = new ArrayList<>(Stream.ofNullable(caution).toList());
       if (meetsOwnFlight && parting.isEmpty() && !moves.isEmpty()) {
-        Sentence remains = Sentence.of("meeting.remains");
-        caution = caution == null ? remains : caution.followedBy(remains);
+        cautions.add(Sentence.of("meeting.remains"));
       }
+      cautions.addAll(found.cautions());
+      caution = cautions.stream().reduce(Sentence::followedBy).orElse(null);
     } catch (RefusedException refused) {
       problem = refused.reply().sentence();
     }
@@ -84,20 +90,20 @@ final class MoveSearches {
     return new FlightMoves.SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move));
   }
 
-  private boolean meetsOwnFlight(Notice notice) {
-    long nowUs = Micros.fromInstant(clock.instant());
-    List<FlownFlight> flights =
-        surveys.context().terms().map(surveys.flown()::all).orElse(List.of());
-    return flights.stream()
-        .filter(each -> each.id().equals(notice.entity()))
-        .anyMatch(each -> !each.meetingsWith(flights, nowUs).isEmpty());
+  private List<Finding> findEndable(Notice notice) {
+    FlownFlight flight = MovableFlight.load(notice, surveys).flown();
+    return surveys
+        .traffic()
+        .around(flight, surveys.terms())
+        .compare(flight, 0, MoveFindings::isEndable)
+        .findingsAfter(0);
   }
 
-  /** Returns the moves that also end a flight's meetings with this party's other flights. */
+  /** Returns the moves that also end the conflicts that the record does not show. */
   private Optional<FlightAdvisor.FoundMoves> findPartingMoves(Notice notice) {
     try {
       return Optional.of(
-              new FlightAdvisor(surveys.endingOwnMeetings())
+              new FlightAdvisor(surveys.endingAllFindings())
                   .findConflictFreeMoves(notice, MOVES_MAX))
           .filter(found -> !found.moves().isEmpty());
     } catch (RefusedException refused) {

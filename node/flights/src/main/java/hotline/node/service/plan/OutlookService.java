@@ -8,15 +8,13 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.flight.FlightAirspace;
-import hotline.flight.MoveOutlook.Contact;
+import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.PlannerFlights;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
-import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.base.RuleRefusals;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
@@ -39,7 +37,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Gives the outlook of a flight, and applies the time and level that an officer has chosen from it.
@@ -90,12 +90,8 @@ public final class OutlookService implements OutlookApi {
         TimeUnit.SECONDS.toMicros(Math.clamp(seconds, -MOVE_MAX, MOVE_MAX)));
   }
 
-  private Terms requireTerms() {
-    return context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
-  }
-
   private FlightOutlook describe(Notice notice, Displacement wanted) {
-    Terms terms = requireTerms();
+    Terms terms = node.terms();
     MovableFlight flight = MovableFlight.load(notice, node);
     var prospects = new FlightProspects(node, flight, terms, blindSpots.get());
     Displacement move = prospects.isPossible(wanted) ? wanted : Displacement.NONE;
@@ -111,9 +107,20 @@ public final class OutlookService implements OutlookApi {
         OutlookShapes.periodsOf(prospects.conflictsAfter(move).map(Contact::times)),
         prospects.nearbyAfter(move),
         prospects.reasonsAfter(move),
-        move.equals(Displacement.NONE)
-            ? List.of()
-            : cautionsFor(notice, flight, move, moved, terms),
+        Stream.of(
+                move.equals(Displacement.NONE)
+                    ? List.<Sentence>of()
+                    : cautionsFor(notice, flight, move, moved, terms),
+                move.equals(Displacement.NONE)
+                    ? List.<Sentence>of()
+                    : List.of(
+                        MoveCautions.describeSeparation(
+                            flight.ref(), prospects.presentFindings(), node)),
+                node.dangers().cautionsFor(flight.flown().with(moved), terms))
+            .flatMap(List::stream)
+            .filter(each -> !each.isEmpty())
+            .toList(),
+        prospects.isImprovedBy(move),
         findLock(flight, move)
             .or(() ->
                 Optional.of(Sentence.of("board.suspended"))
@@ -140,7 +147,7 @@ public final class OutlookService implements OutlookApi {
       cautions.add(Sentence.of("board.caution.opposed"));
     }
     if (LinkedFlights.among(
-            OwnTraffic.extentsByNotice(context), each -> node.store().label(each.entity()))
+            node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
         .stream()
         .anyMatch(group -> group.contains(flight.ref()))) {
       cautions.add(Sentence.of("board.caution.linked"));
@@ -184,14 +191,17 @@ public final class OutlookService implements OutlookApi {
     try {
       return planning
           .turns()
-          .moveNotice(shift.entity(), shift.version(), (each, turn) -> amend(each, shift, turn));
+          .moveNotice(
+              shift.entity(),
+              shift.version(),
+              (each, turn) -> amend(each, shift, Boolean.TRUE.equals(request.partial()), turn));
     } catch (RefusedException refused) {
       return refused.reply();
     }
   }
 
-  private Reply amend(Notice notice, NoticeRequest.Shift shift, Turn turn) {
-    Terms terms = requireTerms();
+  private Reply amend(Notice notice, NoticeRequest.Shift shift, boolean isPartial, Turn turn) {
+    Terms terms = node.terms();
     Displacement move =
         toMove(
             Objects.requireNonNullElse(shift.verticalFeet(), 0L),
@@ -207,18 +217,21 @@ public final class OutlookService implements OutlookApi {
     }
     FlightAirspace moved = before.after(move).orElseThrow();
     // A known conflict settles the matter, and an enquiry would needlessly reveal the choice.
+    Predicate<FlightProspects> isRuledOut =
+        each ->
+            each.conflictsAfter(move).findAny().isPresent()
+                && !(isPartial && each.isImprovedBy(move));
     FlightProspects checked = before;
-    if (before.prospectOf(move).finding() != Finding.CONFLICT) {
+    if (!isRuledOut.test(before)) {
       enquireAround(flight, moved);
       checked = new FlightProspects(node, flight, terms, blindSpots.get());
     }
-    Finding finding = checked.prospectOf(move).finding();
-    return finding == Finding.NO_KNOWN_CONFLICT
+    return !isRuledOut.test(checked) && checked.isKnownAfter(move)
         ? turn.submit(() ->
             planning.declareMovedNotice(
                 notice, shift, moved, terms, false, context.statements()::submit))
         : Reply.refused(
-            finding == Finding.CONFLICT ? RefusalCodes.MOVE_CONFLICTS : RefusalCodes.NOT_KNOWN,
+            isRuledOut.test(checked) ? RefusalCodes.MOVE_CONFLICTS : RefusalCodes.NOT_KNOWN,
             Sentence.of("board.not-applied")
                 .followedBy(Sentence.join(" ", checked.reasonsAfter(move))));
   }
@@ -228,13 +241,13 @@ public final class OutlookService implements OutlookApi {
     node.newSurvey(false)
         .addFlightRetryingOnRateLimit(
             new MovableFlight(
-                flight.ref(),
+                flight.flown().with(moved),
                 flight.notice(),
-                moved,
                 Displacement.NONE,
                 FlightLocks.BOTH,
                 flight.entered(),
                 false,
-                flight.readAtUs()));
+                flight.readAtUs(),
+                false));
   }
 }

@@ -1,6 +1,7 @@
 package hotline.node.service.plan;
 
 import hotline.airspace.Datum;
+import hotline.airspace.Extent;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
@@ -11,15 +12,13 @@ import hotline.api.query.OutlookApi.NearbyKind;
 import hotline.api.view.EnteredSortie.Span;
 import hotline.flight.FlownRoute;
 import hotline.flight.Heights;
-import hotline.flight.MoveOutlook.Gap;
-import hotline.flight.MoveOutlook.Traffic;
+import hotline.flight.KnownTraffic;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.LevelBand;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.service.plan.OutlookSurvey.Source;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,19 +57,21 @@ final class OutlookShapes {
     return joined(periods.map(each -> spanOf(each, new Heights(Datum.STANDARD_PRESSURE, 0, 0))));
   }
 
-  static Nearby of(Traffic<Source> traffic) {
-    return nearby(
-        traffic.id(),
-        traffic.volumes().stream().map(it -> spanOf(it.volume().times(), it.volume().heights())));
+  static Nearby of(KnownTraffic.Near near, Sentence name) {
+    return new Nearby(
+        near.source().notice() == null ? NearbyKind.KEEP_OUT : NearbyKind.FLIGHT,
+        near.source().party(),
+        name,
+        joined(
+            near.volumes().stream().map(it -> spanOf(it.volume().times(), it.volume().heights()))));
   }
 
-  static Nearby of(Gap<Source> gap) {
-    return nearby(
-        gap.id(), gap.extents().list().stream().map(it -> spanOf(it.times(), it.heights())));
-  }
-
-  private static Nearby nearby(Source source, Stream<Span> spans) {
-    return new Nearby(source.kind(), source.party(), source.name(), joined(spans));
+  static Nearby of(KnownTraffic.Finding doubt, List<Extent> extents, Sentence name) {
+    return new Nearby(
+        NearbyKind.UNKNOWN_FLIGHT,
+        doubt.source().party(),
+        name,
+        joined(extents.stream().map(it -> spanOf(it.times(), it.heights()))));
   }
 
   /** Returns the allocated bands of levels, each for as long as the route is in its region. */
@@ -84,9 +85,11 @@ final class OutlookShapes {
             Sentence.of("board.levels-of", TitleNames.party(share.party()), band.toString());
         var heights = new Heights(Datum.STANDARD_PRESSURE, band.floorFt(), band.ceilingFt());
         found.add(
-            nearby(
-                new Source(NearbyKind.LEVELS, share.party(), name),
-                inside.stream().map(each -> spanOf(each.volume().times(), heights))));
+            new Nearby(
+                NearbyKind.LEVELS,
+                share.party(),
+                name,
+                joined(inside.stream().map(each -> spanOf(each.volume().times(), heights)))));
       }
     }
     return found;

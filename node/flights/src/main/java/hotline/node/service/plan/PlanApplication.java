@@ -166,7 +166,7 @@ final class PlanApplication implements PlanTask {
       return false;
     }
     TrafficSurvey survey = surveyFactory.newSurvey(useDoubledLimits);
-    Map<NoticeRef, Extents> ownExtentsByNotice = OwnTraffic.extentsByNotice(context);
+    Map<NoticeRef, Extents> ownExtentsByNotice = surveyFactory.flown().extentsByNotice();
     Set<NoticeRef> checkedNotices = ownNoticesAtLastMoveCheck;
     if (checkedNotices == null || !checkedNotices.containsAll(ownExtentsByNotice.keySet())) {
       if (!signedMoves.isEmpty()) {

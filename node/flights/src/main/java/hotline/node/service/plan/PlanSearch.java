@@ -36,6 +36,8 @@ import java.util.stream.Collectors;
  * <p>Calls to {@link #step} must not run concurrently.
  */
 final class PlanSearch implements PlanTask {
+  private static final int CAUTIONS_MAX = 50;
+
   private final TrafficSurvey.Factory surveyFactory;
   private final Function<NoticeRef, Optional<EnteredFlight>> enteredFlights;
   private final TrafficSurvey survey;
@@ -68,7 +70,7 @@ final class PlanSearch implements PlanTask {
     rateLimitWait = new RateLimitWait(surveyFactory.threads());
     openConflicts =
         conflictTracker.allPairStates().stream().filter(ConflictTracker::mayStillConflict).toList();
-    ownNotices = OwnTraffic.recordedNotices(surveyFactory.context());
+    ownNotices = surveyFactory.flown().recordedNotices();
     var inConflict =
         openConflicts.stream().map(each -> each.own().entity()).collect(Collectors.toSet());
     addToSurvey(ownNotices.stream().filter(each -> inConflict.contains(each.entity())).toList());
@@ -79,7 +81,7 @@ final class PlanSearch implements PlanTask {
     Set<NoticeRef> added =
         flights.stream().map(Notice::versionRef).collect(Collectors.toCollection(HashSet::new));
     LinkedFlights.among(
-            OwnTraffic.extentsByNotice(surveyFactory.context()),
+            surveyFactory.flown().extentsByNotice(),
             each -> surveyFactory.store().label(each.entity()))
         .stream()
         .filter(group -> group.stream().anyMatch(added::contains))
@@ -154,7 +156,7 @@ final class PlanSearch implements PlanTask {
     PlanningProblem<NoticeRef> problem;
     Resolution<NoticeRef> resolution;
     try {
-      Map<NoticeRef, Extents> ownExtents = OwnTraffic.extentsByNotice(surveyFactory.context());
+      Map<NoticeRef, Extents> ownExtents = surveyFactory.flown().extentsByNotice();
       if (!hasAddedBlockingFlights) {
         hasAddedBlockingFlights = true;
         if (flightsToSurvey.size() < ownNotices.size()
@@ -179,7 +181,12 @@ final class PlanSearch implements PlanTask {
             surveyFailureByFlight,
             surveyFactory,
             enteredFlights);
-    Sentence summary = surveyFactory.context().withProfileNote(summaryWithCaution(problem));
+    Sentence summary =
+        MoveCautions.of(resolution.displacements(), survey, surveyFactory).stream()
+            .limit(CAUTIONS_MAX)
+            .reduce(
+                surveyFactory.context().withProfileNote(summaryWithCaution(problem)),
+                Sentence::followedBy);
     return new Progress(
         PlanState.READY,
         surveyFailureByFlight.isEmpty()

@@ -28,9 +28,10 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.message.MessageService;
 import hotline.node.service.message.MessageViews;
-import hotline.node.service.notice.FlownFlights;
+import hotline.node.service.notice.NearbyDangers;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.node.service.plan.PlanTask.Progress;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.text.Sentence;
@@ -99,7 +100,8 @@ public final class PlanService implements PlanApi, Closeable {
       MessageViews messageViews,
       MessageService messages,
       RunningTasks runningTasks,
-      FlownFlights flown) {}
+      TrafficCollector traffic,
+      NearbyDangers dangers) {}
 
   public PlanService(
       SigningContext context,
@@ -125,7 +127,9 @@ public final class PlanService implements PlanApi, Closeable {
             threads,
             store,
             new EnquiryClient(context, threads, detailExchange, roundTripByParty),
-            services.flown());
+            services.traffic(),
+            services.dangers(),
+            /* endsAll= */ false);
     advisor = new FlightAdvisor(surveyFactory);
     moveSearches = new MoveSearches(surveyFactory);
     shiftService = new ShiftService(surveyFactory, services.planning());
@@ -205,7 +209,7 @@ public final class PlanService implements PlanApi, Closeable {
 
   @Override
   public List<PlanViews.FlightLock> locks() {
-    return OwnTraffic.recordedNotices(context).stream()
+    return surveyFactory.flown().recordedNotices().stream()
         .map(each -> {
           FlightLocks locks = displayedLocksOf(each);
           return new PlanViews.FlightLock(

@@ -3,6 +3,7 @@ package hotline.node.service.plan;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.PlanViews.RemainingReason;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.NoticeRef;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.NoticeText;
@@ -79,6 +80,18 @@ final class PlanText {
   static RefusedException toRefusal(Rejection<NoticeRef> rejection, TrafficSurvey survey) {
     String flight = shortReference(rejection.flight());
     NoticeRef other = rejection.other();
+    if (other == null
+        && (rejection.reason() == Obstacle.OWN_FLIGHTS
+            || rejection.reason() == Obstacle.OTHER_FLIGHTS)) {
+      other =
+          survey
+              .findingsOf(rejection.flight())
+              .obstaclesFound()
+              .filter(each -> each.kind() == Kind.OWN_FLIGHT || each.kind() == Kind.OTHER_FLIGHT)
+              .map(each -> each.source().flight())
+              .findAny()
+              .orElse(null);
+    }
     if (other == null && survey.isRestrictedByKeepOut(rejection.flight())) {
       return new RefusedException(
           RefusalCodes.MOVE_NOT_ALLOWED,

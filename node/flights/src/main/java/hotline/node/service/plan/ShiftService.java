@@ -8,11 +8,9 @@ import hotline.api.view.PlanViews;
 import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
-import hotline.line.rule.Refusals;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.base.RuleRefusals;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.notice.PlanningService;
@@ -48,11 +46,7 @@ final class ShiftService {
    * asks for a conflict check, the check is repeated before each attempt.
    */
   Reply shiftFlight(NoticeRequest.Shift request) {
-    Terms terms =
-        surveyFactory
-            .context()
-            .terms()
-            .orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
+    Terms terms = surveyFactory.terms();
     Displacement displacement =
         new Displacement(
             Objects.requireNonNullElse(request.verticalFeet(), 0L),
@@ -153,7 +147,7 @@ final class ShiftService {
     survey.addFlightRetryingOnRateLimit(flight);
     List<Rejection<NoticeRef>> rejections =
         Planner.check(
-            survey.toPlanningProblemForCheck(OwnTraffic.extentsByNotice(surveyFactory.context())),
+            survey.toPlanningProblemForCheck(surveyFactory.flown().extentsByNotice()),
             Map.of(flight.ref(), displacement));
     if (!rejections.isEmpty()) {
       throw PlanText.toRefusal(rejections.getFirst(), survey);

@@ -15,7 +15,6 @@ import hotline.api.view.PlanViews;
 import hotline.flight.Departure.Option;
 import hotline.flight.TakeOffCheck;
 import hotline.flight.TakeOffCheck.Outcome;
-import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.service.common.LevelWarnings;
@@ -69,22 +68,37 @@ final class TakeOffAnswers {
         context.clock().instant(),
         TakeOffResult.CHECKING,
         Sentence.of("take-off.result.checking"),
-        firstFew(survey.describeObstacles(survey.newCheck().flightsInTheWay())),
+        firstFew(survey.describeObstacles(survey.newCheck().obstaclesOf(survey.now))),
         List.of(),
         List.of());
   }
 
-  TakeOffAnswer complete(TakeOffSurvey survey, TakeOffCheck<NoticeRef> check) {
-    TakeOffCheck.Answer<NoticeRef> answer = check.answer();
+  /** Returns the answer that is shown while an accepted take-off waits for the record. */
+  TakeOffAnswer awaitingRecord() {
+    return new TakeOffAnswer(
+        lastId.incrementAndGet(),
+        context.clock().instant(),
+        TakeOffResult.CHECKING,
+        Sentence.of("take-off.result.checking"),
+        List.of(Sentence.of("take-off.queued")),
+        List.of(),
+        List.of());
+  }
+
+  TakeOffAnswer complete(TakeOffSurvey survey, TakeOffCheck check) {
+    TakeOffCheck.Answer answer = check.answer();
     List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
     switch (answer.outcome()) {
       case NO_KNOWN_CONFLICT -> reasons.add(Sentence.of("take-off.why.clear"));
-      case NOT_KNOWN -> reasons.addAll(survey.describeGaps());
+      case NOT_KNOWN -> reasons.addAll(survey.describeGaps(check));
       case NO_MOVE -> reasons.add(Sentence.of("take-off.why.no-move"));
       case WAIT, OTHER_LEVEL -> {}
     }
-    List<Sentence> cautions = new ArrayList<>();
-    survey.notedTakeOff().ifPresent(at -> cautions.add(Sentence.of("take-off.caution.left", at)));
+    List<Sentence> cautions = new ArrayList<>(survey.describeDangers());
+    notices
+        .takeOffTimes()
+        .find(survey.flight)
+        .ifPresent(at -> cautions.add(Sentence.of("take-off.caution.left", at)));
     cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context, survey.terms));
     if (!survey.followers.isEmpty()
         && (survey.now.amends() || answer.outcome() == Outcome.NO_MOVE)) {
@@ -101,6 +115,7 @@ final class TakeOffAnswers {
           cautions.add(Sentence.of("take-off.caution.behind", each.words()));
         }
         cautions.addAll(cautionsFor(survey, check, each));
+        cautions.add(survey.describeSeparation(option));
         options.add(
             new TakeOffOption(
                 each.choice(),
@@ -110,13 +125,16 @@ final class TakeOffAnswers {
                 each.words()));
       }
     }
+    cautions.removeIf(Sentence::isEmpty);
     return new TakeOffAnswer(
         lastId.incrementAndGet(),
         context.clock().instant(),
         TakeOffResult.valueOf(answer.outcome().name()),
-        headlineOf(survey.flight, answer),
+        answer.outcome() == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
+            ? Sentence.of("take-off.result.cautions")
+            : headlineOf(survey.flight, answer),
         List.copyOf(reasons),
-        cautions.stream().filter(each -> !each.isEmpty()).distinct().toList(),
+        cautions.stream().distinct().toList(),
         List.copyOf(options));
   }
 
@@ -128,7 +146,7 @@ final class TakeOffAnswers {
     return named;
   }
 
-  private Sentence headlineOf(Notice flight, TakeOffCheck.Answer<NoticeRef> answer) {
+  private Sentence headlineOf(Notice flight, TakeOffCheck.Answer answer) {
     return switch (answer.outcome()) {
       case NO_KNOWN_CONFLICT -> Sentence.of("take-off.result.clear");
       case WAIT -> Sentence.of("take-off.result.wait", minuteOf(answer.later().orElseThrow()));
@@ -162,7 +180,7 @@ final class TakeOffAnswers {
   }
 
   private List<Candidate> candidatesOf(
-      TakeOffSurvey survey, TakeOffCheck<NoticeRef> check, TakeOffCheck.Answer<NoticeRef> answer) {
+      TakeOffSurvey survey, TakeOffCheck check, TakeOffCheck.Answer answer) {
     List<Candidate> all = new ArrayList<>();
     boolean isClear = answer.outcome() == Outcome.NO_KNOWN_CONFLICT;
     if (isClear) {
@@ -199,7 +217,7 @@ final class TakeOffAnswers {
   }
 
   private List<Sentence> cautionsFor(
-      TakeOffSurvey survey, TakeOffCheck<NoticeRef> check, Candidate candidate) {
+      TakeOffSurvey survey, TakeOffCheck check, Candidate candidate) {
     Option option = candidate.option();
     List<Sentence> cautions = new ArrayList<>();
     if (!option.amends()) {

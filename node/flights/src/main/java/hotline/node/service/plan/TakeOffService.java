@@ -19,6 +19,7 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.base.RuleRefusals;
+import hotline.node.message.StatementText;
 import hotline.node.own.TakeOffStore;
 import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningContext;
@@ -28,18 +29,28 @@ import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffAmendments;
 import hotline.node.service.notice.TakeOffList;
+import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
+import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a flight that is ready to take off, and applies the option that an officer then chooses.
  * An option is applied only if an answer has shown it, with its cautions, and if a second check
- * confirms it. This class is thread-safe.
+ * confirms it.
+ *
+ * <p>Two parties can accept the same airspace at the same moment. An amended flight is therefore
+ * activated only once its amendment is recorded, and is found clear of every earlier entry.
+ *
+ * <p>This class is thread-safe.
  */
-public final class TakeOffService {
+public final class TakeOffService implements Closeable {
   /** A check this shortly before the end of a wait makes the reminder needless. */
   private static final long REMINDER_LEAD_US = 60_000_000;
 
@@ -51,6 +62,7 @@ public final class TakeOffService {
   private final TakeOffList list;
   private final TakeOffAmendments amendments;
   private final TakeOffAnswers answers;
+  private final PendingTakeOffs pending;
 
   public TakeOffService(
       FlightAdvisor advisor,
@@ -67,20 +79,13 @@ public final class TakeOffService {
     this.list = list;
     amendments = new TakeOffAmendments(context, node.store(), notices, planning, list);
     answers = new TakeOffAnswers(context, notices, permissions, amendments);
+    pending = new PendingTakeOffs(node.threads(), context.statements());
   }
 
   /** Checks a flight, lists the answer, and returns it in words. */
   public Reply check(NoticeRequest.Ready request) {
     try {
-      Notice flight =
-          notices
-              .findLiveNotice(request.entity())
-              .orElseThrow(
-                  () -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, request.entity()));
-      if (!flight.party().equals(context.party())) {
-        throw RuleRefusals.toException(Refusals.NOT_OWNER, flight.party());
-      }
-      TakeOffAnswer answer = answer(surveyOf(flight));
+      TakeOffAnswer answer = answer(surveyOf(findOwn(request.entity())));
       return Reply.ok(
           Sentence.join(
               " ",
@@ -90,6 +95,26 @@ public final class TakeOffService {
                       answer.cautions())
                   .flatMap(List::stream)
                   .toList()));
+    } catch (RefusedException refused) {
+      return refused.reply();
+    }
+  }
+
+  private Notice findOwn(String idOrReference) {
+    Notice flight =
+        notices
+            .findLiveNotice(idOrReference)
+            .orElseThrow(() -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, idOrReference));
+    if (!flight.party().equals(context.party())) {
+      throw RuleRefusals.toException(Refusals.NOT_OWNER, flight.party());
+    }
+    return flight;
+  }
+
+  /** Corrects or retracts the time at which a flight has taken off. */
+  public Reply correct(NoticeRequest.CorrectTakeOff request) {
+    try {
+      return amendments.correct(findOwn(request.entity()), request);
     } catch (RefusedException refused) {
       return refused.reply();
     }
@@ -128,7 +153,7 @@ public final class TakeOffService {
   }
 
   private TakeOffSurvey surveyOf(Notice flight) {
-    Terms terms = context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
+    Terms terms = node.terms();
     Departure departure = list.departureOf(flight, terms).orElseThrow(() -> notOnGround(flight));
     Departure.Option now =
         departure
@@ -137,6 +162,10 @@ public final class TakeOffService {
                 new RefusedException(
                     RefusalCodes.SHIFT_NOT_ALLOWED,
                     Sentence.of("take-off.too-far", Micros.toInstant(departure.plannedUs()))));
+    return surveyOf(flight, departure, now);
+  }
+
+  private TakeOffSurvey surveyOf(Notice flight, Departure departure, Departure.Option now) {
     return new TakeOffSurvey(
         node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
   }
@@ -152,16 +181,88 @@ public final class TakeOffService {
 
   /** Applies an option, and checks it again if its amendment is refused as stale. */
   public Reply accept(NoticeRequest.AcceptTakeOff request) {
+    List<NoticeRef> amended = new ArrayList<>();
+    Reply reply;
     try {
-      return planning
-          .turns()
-          .moveNotice(request.entity(), null, (each, turn) -> accept(each, request, turn));
+      reply =
+          planning
+              .turns()
+              .moveNotice(
+                  request.entity(), null, (each, turn) -> accept(each, request, turn, amended));
+    } catch (RefusedException refused) {
+      reply = refused.reply();
+    }
+    if (amended.isEmpty()) {
+      return reply;
+    }
+    NoticeRef flight = amended.getLast();
+    Optional<StatementId> queued =
+        Optional.ofNullable(reply.state() == Reply.State.QUEUED ? reply.id() : null)
+            .flatMap(StatementText::parseId);
+    if (queued.isEmpty()) {
+      return complete(flight, reply, list::show);
+    }
+    list.show(flight, answers.awaitingRecord());
+    pending.add(
+        queued.get(),
+        outcome -> {
+          Reply _ = complete(flight, outcome.orElse(null), list::showUnexpected);
+        });
+    return reply.withState(
+        reply.state(), Sentence.of("take-off.queued").followedBy(reply.sentence()));
+  }
+
+  /**
+   * Activates a flight whose amendment is recorded and still clear, or else shows a new answer.
+   *
+   * @param earlier the version that was amended
+   * @param amendment the outcome of the amendment, or null if it has not been recorded in time
+   */
+  private Reply complete(
+      NoticeRef earlier, @Nullable Reply amendment, BiConsumer<NoticeRef, TakeOffAnswer> display) {
+    try {
+      Notice flight = findOwn(earlier.entity().hex());
+      boolean isRecorded =
+          amendment != null && amendment.done() && flight.version() == earlier.version() + 1;
+      Departure departure = list.departureOf(flight, node.terms()).orElse(null);
+      if (departure == null) {
+        // An officer has reported the flight as flying in the meantime.
+        return amendment == null ? notOffered().reply() : amendment;
+      }
+      TakeOffSurvey survey =
+          isRecorded
+              ? surveyOf(flight, departure, departure.at(departure.plannedUs(), 0).orElseThrow())
+              : surveyOf(flight);
+      survey.enquire();
+      TakeOffCheck check = survey.newCheck();
+      if (isRecorded && survey.isClearOfEarlierEntries(check)) {
+        Reply activation = amendments.activate(flight.versionRef(), survey.now);
+        return activation.done()
+            ? activation
+            : activation.withState(
+                activation.state(),
+                Sentence.of("take-off.not-activated").followedBy(activation.sentence()));
+      }
+      display.accept(flight.versionRef(), answers.complete(survey, check));
+      return amendment != null && !amendment.done()
+          ? amendment
+          : Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.overtaken"));
     } catch (RefusedException refused) {
       return refused.reply();
+    } finally {
+      list.removeIfChecking(earlier);
+      list.setActivating(earlier.entity(), false);
     }
   }
 
-  private Reply accept(Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn) {
+  @Override
+  public void close() {
+    pending.close();
+  }
+
+  /** Adds the flight to {@code amended} if it has yet to be activated. */
+  private Reply accept(
+      Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn, List<NoticeRef> amended) {
     TakeOffAnswer shown =
         list.recentAnswer(flight.versionRef())
             .filter(each -> request.answer() == null || request.answer() == each.id())
@@ -173,15 +274,26 @@ public final class TakeOffService {
             .orElseThrow(TakeOffService::notOffered);
     TakeOffSurvey survey = surveyOf(flight);
     survey.enquire();
-    TakeOffCheck<NoticeRef> check = survey.newCheck();
+    TakeOffCheck check = survey.newCheck();
     Departure.Option option = confirm(shown, chosen, survey, check).orElse(null);
-    if (option == null) {
+    if (option == null || !shown.cautions().containsAll(survey.describeDangers())) {
       list.show(flight.versionRef(), answers.complete(survey, check));
       return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
     }
     long waitUs = option.takeOffUs() - survey.now.takeOffUs();
     return turn.submit(() -> {
-      Reply reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
+      boolean activatesLater = waitUs == 0 && option.amends() && !option.airspace().isBroad();
+      list.setActivating(flight.entity(), activatesLater);
+      Reply reply = null;
+      try {
+        reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
+      } finally {
+        if (activatesLater && reply != null && reply.done()) {
+          amended.add(flight.versionRef());
+        } else {
+          list.setActivating(flight.entity(), false);
+        }
+      }
       if (!AmendmentTurns.isRefusedAsStale(reply)) {
         list.removeAnswer(flight.versionRef());
       }
@@ -191,10 +303,7 @@ public final class TakeOffService {
 
   /** Returns a chosen option as it stands now, or empty if it no longer holds as it was shown. */
   private static Optional<Departure.Option> confirm(
-      TakeOffAnswer shown,
-      TakeOffOption chosen,
-      TakeOffSurvey survey,
-      TakeOffCheck<NoticeRef> check) {
+      TakeOffAnswer shown, TakeOffOption chosen, TakeOffSurvey survey, TakeOffCheck check) {
     Optional<Departure.Option> option;
     if (chosen.choice() == TakeOffChoice.WAIT) {
       option =

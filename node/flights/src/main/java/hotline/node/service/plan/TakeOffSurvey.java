@@ -4,42 +4,38 @@ import hotline.alarms.TitleNames;
 import hotline.api.RefusedException;
 import hotline.flight.Departure;
 import hotline.flight.FlownFlight;
-import hotline.flight.FlownRoute;
+import hotline.flight.KnownTraffic;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.TakeOffCheck;
-import hotline.line.base.EntityId;
+import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
-import hotline.line.planning.KnownVolumes;
-import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.details.DetailLoop;
 import hotline.node.message.PlaceText;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
-import hotline.node.service.common.KeepOutCrossing;
-import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.LinkedFlights;
-import hotline.node.service.notice.UntimelyFlight;
 import hotline.planner.Displacement;
 import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Collects what this node knows for one {@link TakeOffCheck}, and words what is in the way. It
- * sends nothing unless {@link #enquire} is called. This class is not thread-safe.
+ * Prepares one {@link TakeOffCheck}, and words what it finds. It sends nothing unless {@link
+ * #enquire} is called. This class is not thread-safe.
  */
-final class TakeOffSurvey implements TakeOffCheck.Surroundings {
+final class TakeOffSurvey {
   final Notice flight;
   final Departure departure;
   final Departure.Option now;
@@ -49,17 +45,13 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
   final List<NoticeRef> followers;
 
   private final TrafficSurvey.Factory node;
-  private final SigningContext context;
   private final TrafficSurvey survey;
+  private final MovableFlight stored;
   private final MovableFlight retimed;
   private final SortedMap<NoticeRef, Extents> ownExtents;
-  private final List<KeepOutCrossing> keepOuts;
-  private final Map<Notice, Extents> heldAirspace = new LinkedHashMap<>();
 
   /** The reasons why no route can be called clear. */
   private final List<Sentence> gaps;
-
-  private boolean hasAllAnswers;
 
   /**
    * Reads the stored answers of the other parties.
@@ -77,10 +69,9 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
     this.departure = departure;
     this.now = now;
     this.gaps = new ArrayList<>(gaps);
-    context = node.context();
     survey = node.newSurvey(false);
     terms = survey.terms();
-    ownExtents = OwnTraffic.extentsByNotice(context);
+    ownExtents = node.flown().extentsByNotice();
     ownExtents.keySet().removeIf(each -> each.entity().equals(flight.entity()));
     ownExtents.put(flight.versionRef(), new Extents(flight.extents()));
     followers =
@@ -88,25 +79,18 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
             .flatMap(group ->
                 group.stream().dropWhile(each -> !each.equals(flight.versionRef())).skip(1))
             .toList();
-    MovableFlight stored = MovableFlight.load(flight, node);
+    stored = MovableFlight.load(flight, node);
     retimed =
         new MovableFlight(
-            stored.ref(),
+            stored.flown().with(now.airspace(), Timing.DECLARED),
             asNotActivated(flight),
-            now.airspace(),
             new Displacement(stored.offset().feet(), 0),
             followers.isEmpty() ? stored.locks() : FlightLocks.BOTH,
             stored.entered(),
             stored.awaitsPermission(),
-            stored.readAtUs());
+            stored.readAtUs(),
+            /* isAirborne= */ false);
     survey.addFlightWithoutEnquiry(retimed);
-    keepOuts = KeepOutCrossing.all(context, terms);
-    for (UntimelyFlight each : UntimelyFlight.findHeld(context)) {
-      if (!each.notice().entity().equals(flight.entity())
-          && survey.canFlightReachExtents(stored.ref(), each.heldAirspace())) {
-        heldAirspace.put(each.notice(), each.surroundings(terms));
-      }
-    }
   }
 
   /** An officer has said that the flight is on the ground, even if its blocks are activated. */
@@ -137,7 +121,6 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
     if (!now.airspace().isBroad()) {
       try {
         survey.addFlightRetryingOnRateLimit(retimed);
-        hasAllAnswers = true;
       } catch (RefusedException e) {
         gaps.add(e.reply().sentence());
       }
@@ -145,142 +128,114 @@ final class TakeOffSurvey implements TakeOffCheck.Surroundings {
   }
 
   /** Returns the check against everything that is known at present. */
-  TakeOffCheck<NoticeRef> newCheck() {
-    FlownFlight self = node.flown().along(flight.entity(), now.airspace().flown().volumes(), terms);
-    Set<EntityId> exempt =
-        node.flown().all(terms).stream()
-            .filter(self::isExemptFrom)
-            .map(FlownFlight::id)
-            .collect(Collectors.toSet());
-    PlanningProblem<NoticeRef> all = survey.toPlanningProblemForSearch(ownExtents);
-    var traffic =
-        new PlanningProblem<>(
-            all.own().stream()
-                .filter(
-                    each -> each.id().equals(retimed.ref()) || !exempt.contains(each.id().entity()))
-                .toList(),
-            all.others(),
-            all.minima(),
-            all.limits(),
-            all.nowUs(),
-            all.restrictions());
-    return new TakeOffCheck<>(retimed.ref(), departure, now, traffic, this);
+  TakeOffCheck newCheck() {
+    PlanningProblem<NoticeRef> rules = survey.toPlanningProblemForSearch(ownExtents);
+    return new TakeOffCheck(
+        departure,
+        now,
+        rules,
+        new TakeOffCheck.Knowledge(
+            survey.traffic(),
+            retimed.flown(),
+            gaps.isEmpty(),
+            survey.levels().checkOf(retimed.ref()).changesToOwnLevels()));
   }
 
-  /** Returns whether a flight has been activated, or is an own one with a measured delay. */
+  /** Returns whether a flight is known to be in the air. */
   boolean isFlying(NoticeRef other) {
-    return node.flown().delaysUs().containsKey(other)
-        || context
-            .read(state -> state.notices().findLive(other.entity()))
-            .filter(each -> each.state() == NoticeState.ACCEPTED)
-            .isEmpty();
+    return find(other).map(node.flown()::isAirborne).orElse(true);
   }
 
-  @Override
-  public boolean obstruct(FlownRoute route) {
-    return !obstaclesOf(route).isEmpty();
-  }
-
-  private List<Sentence> obstaclesOf(FlownRoute route) {
-    List<Sentence> found = new ArrayList<>();
-    for (KeepOutCrossing each : keepOuts) {
-      if (each.isCrossedBy(route.volumes(), departure.nowUs())) {
-        var name = context.keepOuts().nameOf(each.keepOut().id(), each.keepOut().party());
-        found.add(Sentence.of("obstacle.crosses", name));
-      }
-    }
-    heldAirspace.forEach((notice, surroundings) -> {
-      if (UntimelyFlight.isEntered(surroundings, route.volumes(), terms)) {
-        found.add(Sentence.of("take-off.why.held", nameOf(notice)));
-      }
-    });
-    return found;
-  }
-
-  @Override
-  public List<Long> changesToOwnLevels() {
-    return survey.levels().checkOf(retimed.ref()).changesToOwnLevels();
-  }
-
-  @Override
-  public boolean areKnownAlong(FlownRoute route) {
-    return gaps.isEmpty()
-        && (hasAllAnswers || (now.airspace().isBroad() && partiesYetToAnswer(route).isEmpty()));
+  private Optional<Notice> find(NoticeRef other) {
+    return node.context().read(state -> state.notices().findLive(other.entity()));
   }
 
   /**
-   * Returns the parties whose stored answers do not cover a route. An answer about the blocks
-   * covers every route inside them, although the cells of the route's surroundings may reach beyond
-   * it.
+   * Returns whether a take-off now is clear of everything but the flights that were recorded later.
    */
-  private List<String> partiesYetToAnswer(FlownRoute route) {
-    List<Notice> unanswered = new ArrayList<>(unansweredAround(route));
-    long shiftUs = route.startUs() - departure.airspace().flown().startUs();
-    if (!unanswered.isEmpty()
-        && departure.airspace().staysInBlocks(shiftUs, departure.nowUs())
-        && departure.airspace().shiftedLocally(shiftUs).flown().volumes().equals(route.volumes())) {
-      unanswered.retainAll(unansweredAround(FlownRoute.of(departure.airspace().declared())));
-    }
-    return unanswered.stream().map(Notice::party).distinct().sorted().toList();
+  boolean isClearOfEarlierEntries(TakeOffCheck check) {
+    return gaps.isEmpty()
+        && Stream.concat(check.obstaclesOf(now).stream(), check.gapsOf(now).stream())
+            .allMatch(each ->
+                each.source().notice() != null
+                    && !each.source().party().equals(flight.party())
+                    && find(each.source().flight())
+                        .filter(
+                            it -> it.index() > flight.index() && it.state() == NoticeState.ACCEPTED)
+                        .isPresent());
   }
 
-  private List<Notice> unansweredAround(FlownRoute route) {
-    return node.enquiries()
-        .findUnanswered(
-            Extents.enclosingWithMinima(route.volumes(), terms.minima(), terms.granularity()),
-            terms);
+  /** Names the dangers near the route that the check cannot compare with it. */
+  List<Sentence> describeDangers() {
+    return node.dangers().cautionsFor(retimed.flown(), terms);
   }
 
-  /** Returns the take-off that an officer has already noted for a broad flight. */
-  Optional<Instant> notedTakeOff() {
-    return node.store()
-        .takeOffs()
-        .findPast(flight.versionRef(), departure.airspace())
-        .filter(_ -> departure.airspace().isBroad());
+  /** Says that an option separates the flight from those that it is meant to meet, if it does. */
+  Sentence describeSeparation(Departure.Option option) {
+    FlownFlight planned = stored.flown();
+    return option.feet() == 0 && option.takeOffUs() == departure.plannedUs()
+        ? Sentence.EMPTY
+        : MoveCautions.describeSeparation(
+            planned.ref(),
+            survey
+                .traffic()
+                .compare(planned, 0, each -> each.kind() == Kind.INTENDED)
+                .findingsAfter(0)
+                .stream(),
+            node);
   }
 
   /** Says why a take-off now cannot be called clear, apart from what is in its way. */
-  List<Sentence> describeGaps() {
+  List<Sentence> describeGaps(TakeOffCheck check) {
     List<Sentence> all = new ArrayList<>(gaps);
+    List<Finding> unknown = check.gapsOf(now);
     if (now.airspace().isBroad()) {
-      partiesYetToAnswer(now.airspace().flown())
+      unknown.stream()
+          .map(each -> each.source().party())
+          .distinct()
+          .sorted()
           .forEach(each -> all.add(Sentence.of("take-off.why.not-asked", TitleNames.party(each))));
+    } else if (gaps.isEmpty()) {
+      all.add(node.traffic().name("board.why.not-known", unknown.stream()));
     }
+    all.removeIf(Sentence::isEmpty);
     return all;
   }
 
-  /** Names the keep-outs and the given flights that are in the way of a take-off now. */
-  List<Sentence> describeObstacles(List<NoticeRef> inTheWay) {
-    FlownRoute route = now.airspace().flown();
-    List<Sentence> all = obstaclesOf(route);
-    List<NoticeRef> own = new ArrayList<>(inTheWay);
-    for (var each :
-        KnownVolumes.of(survey.otherPartyVolumes(), terms)
-            .conflictsOf(new NoticeVolumes(retimed.ref(), route.volumes()))) {
-      own.remove(each.other());
-      all.add(
-          Sentence.of(
-              "take-off.why.other",
-              nameOf(survey.otherPartyNotice(each.other())),
-              new TitleNames.Identifier(PlaceText.describeBand(each.heights()).text()),
-              Micros.toInstant(each.times().startUs())));
+  /** Names what is in the way of a take-off now, once for each flight or keep-out. */
+  List<Sentence> describeObstacles(List<Finding> inTheWay) {
+    Map<KnownTraffic.Source, Sentence> named = new LinkedHashMap<>();
+    inTheWay.stream()
+        .sorted(
+            Comparator.comparing((Finding each) -> each.kind() != Kind.KEEP_OUT)
+                .thenComparing(each -> !each.isDeclaredConflict()))
+        .forEachOrdered(each -> named.computeIfAbsent(each.source(), _ -> describe(each)));
+    return new ArrayList<>(named.values());
+  }
+
+  private Sentence describe(Finding finding) {
+    Sentence name = node.traffic().nameOf(finding.source());
+    if (finding.kind() == Kind.KEEP_OUT) {
+      return Sentence.of("obstacle.crosses", name);
     }
-    own.stream()
-        .map(each -> Sentence.of("take-off.why.own", nameOf(each.entity())))
-        .distinct()
-        .forEach(all::add);
-    return all;
-  }
-
-  private TitleNames.Identifier nameOf(Notice notice) {
-    return notice.party().equals(context.party())
-        ? nameOf(notice.entity())
-        : new TitleNames.Identifier(
-            TitleNames.flightOf(notice.party(), NoticeText.shortReference(notice.entity())));
-  }
-
-  private TitleNames.Identifier nameOf(EntityId own) {
-    return new TitleNames.Identifier(
-        node.store().label(own).orElseGet(() -> NoticeText.shortReference(own)));
+    var identifier = new TitleNames.Identifier(name.toString());
+    if (finding.kind() == Kind.OWN_FLIGHT) {
+      return Sentence.of("take-off.why.own", identifier);
+    }
+    NoticeRef other = finding.source().flight();
+    return DetailLoop.findConflict(
+            retimed.ref(),
+            now.airspace().flown().volumes(),
+            other,
+            node.traffic().disclosedVolumes(other),
+            terms)
+        .filter(_ -> finding.isDeclaredConflict())
+        .map(each ->
+            Sentence.of(
+                "take-off.why.other",
+                identifier,
+                new TitleNames.Identifier(PlaceText.describeBand(each.heights()).text()),
+                Micros.toInstant(each.times().startUs())))
+        .orElseGet(() -> Sentence.of("take-off.why.held", identifier));
   }
 }

@@ -1,11 +1,16 @@
 package hotline.node.service.plan;
 
+import hotline.airspace.Extent;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.PlannerFlights;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
 import hotline.line.body.Condition;
@@ -29,9 +34,9 @@ import hotline.node.service.guidance.EnteredAltitudes;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.LinkedFlights;
-import hotline.node.service.notice.UntimelyFlight;
+import hotline.node.service.notice.NearbyDangers;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
-import hotline.planner.FlightVolume;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions.Permission;
@@ -39,7 +44,6 @@ import hotline.planner.OtherFlight;
 import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -49,11 +53,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,49 +89,49 @@ final class TrafficSurvey {
   private final EnquiryClient enquiryClient;
   private final Terms terms;
   private final MoveLimits moveLimits;
-  private final KeepOutRestrictions keepOuts;
-  private final EarlyFlightRestrictions earlyFlights;
+
   private final AllocatedMoves levels;
 
   private final SortedMap<NoticeRef, MovableFlight> movableFlights = new TreeMap<>();
   private final Map<NoticeRef, List<Extents>> reachableExtentsByFlight = new HashMap<>();
   private final SortedMap<NoticeRef, Notice> otherPartyNotices = new TreeMap<>();
   private final Map<NoticeRef, TerrainConstraints> terrainByFlight = new HashMap<>();
-  private final Map<NoticeRef, List<Held>> heldAirspaceByFlight = new HashMap<>();
+  private final Map<NoticeRef, MoveFindings> findingsByFlight = new HashMap<>();
   private final Map<String, Sentence> failuresByParty = new HashMap<>();
 
   private List<List<NoticeRef>> linked = List.of();
 
-  /** The flights of which a move must end clear, even if the moved flight already meets them. */
-  private List<FlownFlight> flownFlights = List.of();
+  /** The traffic of the last search or check. */
+  private @Nullable KnownTraffic traffic;
 
-  /** The surroundings of a flight that is airborne outside its time. */
-  private record Held(Extents surroundings, boolean isOwn) {}
+  private long clearedByUs;
 
   /**
    * Creates traffic surveys, and holds the components of the node that they need.
    *
-   * @param endsOwnMeetings whether a move must also end the flight's meetings with other flights of
-   *     this party
+   * @param endsAll whether a move must also end the findings that {@link MoveFindings#isEndable}
+   *     selects
    */
   record Factory(
       SigningContext context,
       Threads threads,
       PrivateStore store,
       EnquiryClient enquiries,
-      FlownFlights flown,
-      boolean endsOwnMeetings) {
-    Factory(
-        SigningContext context,
-        Threads threads,
-        PrivateStore store,
-        EnquiryClient enquiries,
-        FlownFlights flown) {
-      this(context, threads, store, enquiries, flown, false);
+      TrafficCollector traffic,
+      NearbyDangers dangers,
+      boolean endsAll) {
+
+    Factory endingAllFindings() {
+      return new Factory(context, threads, store, enquiries, traffic, dangers, true);
     }
 
-    Factory endingOwnMeetings() {
-      return new Factory(context, threads, store, enquiries, flown, true);
+    FlownFlights flown() {
+      return traffic.flown();
+    }
+
+    /** Returns the terms in force, or throws {@link RefusedException} if there are none. */
+    Terms terms() {
+      return context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
     }
 
     /**
@@ -147,9 +151,7 @@ final class TrafficSurvey {
     context = factory.context();
     store = factory.store();
     enquiryClient = factory.enquiries();
-    terms = context.terms().orElseThrow(() -> RuleRefusals.toException(Refusals.NO_TERMS));
-    keepOuts = new KeepOutRestrictions(context, terms);
-    earlyFlights = new EarlyFlightRestrictions(factory.flown(), terms);
+    terms = factory.terms();
     Planning agreed = terms.planning();
     MoveLimits usual =
         new MoveLimits(
@@ -193,6 +195,12 @@ final class TrafficSurvey {
           .fetchNearbyVolumes(extents, terms, failuresByParty)
           .forEach(each -> otherPartyNotices.put(each.versionRef(), each));
     }
+    enquiryClient.fetchVolumesAtRealTimes(
+        reachOf(flight).stream().flatMap(each -> each.list().stream()).toList(),
+        flight.flown().withoutRoute().timing(),
+        factory.traffic().retimedFlights(terms),
+        terms,
+        failuresByParty);
     movableFlights.put(flight.ref(), flight);
   }
 
@@ -257,7 +265,6 @@ final class TrafficSurvey {
   void clear() {
     movableFlights.clear();
     otherPartyNotices.clear();
-    heldAirspaceByFlight.clear();
   }
 
   /** Returns the flight with this reference, or empty if it has not been added to the survey. */
@@ -278,17 +285,9 @@ final class TrafficSurvey {
 
   /** Returns the known volumes of the other parties' notices. */
   List<NoticeVolumes> otherPartyVolumes() {
-    try {
-      List<NoticeVolumes> known = new ArrayList<>();
-      for (NoticeRef each : otherPartyNotices.keySet()) {
-        known.add(
-            new NoticeVolumes(
-                each, List.copyOf(store.exchanges().disclosedVolumes(each).values())));
-      }
-      return known;
-    } catch (IOException e) {
-      throw MovableFlight.diskFailureException(e);
-    }
+    return otherPartyNotices.keySet().stream()
+        .map(each -> new NoticeVolumes(each, factory.traffic().disclosedVolumes(each)))
+        .toList();
   }
 
   /**
@@ -322,10 +321,10 @@ final class TrafficSurvey {
   /** Returns the call sign of a declared flight or of a draft. */
   private Optional<String> callSignOf(NoticeRef ref) {
     Optional<MovableFlight> flight = findMovableFlight(ref);
-    return store
-        .label(ref.entity())
-        .or(() -> flight.map(MovableFlight::entered).map(NoticeRequest.Declare::label))
-        .or(() -> flight.map(MovableFlight::notice).flatMap(each -> store.label(each.entity())));
+    return flight
+        .map(MovableFlight::entered)
+        .map(NoticeRequest.Declare::label)
+        .or(() -> store.label(ref.entity()));
   }
 
   /** Returns the flights that had to move with a flight in the last search, or an empty list. */
@@ -351,7 +350,23 @@ final class TrafficSurvey {
 
   /** Returns whether a keep-out has ruled out a move of this flight. */
   boolean isRestrictedByKeepOut(NoticeRef flight) {
-    return keepOuts.hasRestricted(flight);
+    return findingsOf(flight).obstaclesFound().anyMatch(each -> each.kind() == Kind.KEEP_OUT);
+  }
+
+  /** Returns the traffic of the last search or check. */
+  KnownTraffic traffic() {
+    return Objects.requireNonNull(traffic);
+  }
+
+  /** Returns the findings of a movable flight in the last search or check. */
+  MoveFindings findingsOf(NoticeRef ref) {
+    return findingsByFlight.computeIfAbsent(
+        ref,
+        _ -> {
+          MovableFlight flight = Objects.requireNonNull(movableFlights.get(ref));
+          long spreadUs = moveLimits.limitUs() + Math.abs(flight.offset().us());
+          return new MoveFindings(flight, traffic(), clearedByUs, spreadUs, factory.endsAll());
+        });
   }
 
   /** Returns how far the ground lets the planner change a flight's level. */
@@ -367,23 +382,18 @@ final class TrafficSurvey {
   }
 
   private static OptionalLong airborneAtUs(MovableFlight flight) {
-    return flight.isActivated() ? OptionalLong.of(flight.readAtUs()) : OptionalLong.empty();
+    return flight.isAirborne() ? OptionalLong.of(flight.readAtUs()) : OptionalLong.empty();
   }
 
-  private OwnFlight<NoticeRef> toOwnFlight(
+  private static OwnFlight<NoticeRef> toOwnFlight(
       MovableFlight flight, FlightLocks locks, MoveConstraints constraints) {
-    Notice amended = flight.notice();
-    long delayUs =
-        amended == null || amended.versionRef().equals(flight.ref()) || ignoresRoutes
-            ? flight.delayUs()
-            : factory.flown().delayUsOn(amended.entity(), flight.airspace().flown(), terms);
     return PlannerFlights.toOwnFlight(
         flight.ref(),
         flight.airspace(),
-        delayUs,
+        flight.flown().delayUs(),
         flight.offset(),
         locks.level(),
-        locks.time() || flight.isActivated() || flight.delayUs() != 0,
+        locks.time() || flight.isAirborne(),
         constraints);
   }
 
@@ -392,25 +402,49 @@ final class TrafficSurvey {
       Map<NoticeRef, Extents> ownExtentsByNotice,
       List<List<NoticeRef>> groups,
       long nowUs) {
-    keepOuts.update(nowUs);
-    if (!ignoresRoutes) {
-      earlyFlights.update();
-    }
-    flownFlights = factory.endsOwnMeetings() ? factory.flown().all(terms) : List.of();
+    List<Extent> reach = new ArrayList<>();
+    movableFlights
+        .values()
+        .forEach(flight ->
+            reachOf(flight)
+                .forEach(it ->
+                    reach.addAll(
+                        TrafficCollector.atBothTimes(it.list(), flight.flown().timing()))));
+    KnownTraffic all = factory.traffic().within(reach, terms);
+    traffic = ignoresRoutes ? all.withoutOwnFlights() : all;
+    clearedByUs = nowUs;
+    findingsByFlight.clear();
     List<OwnFlight<NoticeRef>> flights =
         new ArrayList<>(movableFlights.values().stream().map(converter).toList());
-    Map<NoticeRef, Long> delaysUs = factory.flown().delaysUs();
-    // A late aircraft is still flying after the declared end of its flight.
-    SortedSet<NoticeRef> fixed = new TreeSet<>(delaysUs.keySet());
-    movableFlights.values().stream()
-        .flatMap(each -> Stream.ofNullable(each.notice()))
-        .forEach(each -> fixed.remove(each.versionRef()));
-    fixed.addAll(ownExtentsByNotice.keySet());
-    fixed.removeAll(movableFlights.keySet());
-    for (NoticeRef ref : fixed) {
-      toFixedObstacle(ref, ownExtentsByNotice.get(ref), delaysUs.getOrDefault(ref, 0L))
-          .ifPresent(flights::add);
-    }
+    Map<NoticeRef, FlownFlight> flown = new HashMap<>();
+    movableFlights.forEach((ref, each) -> flown.put(ref, each.flown()));
+    Set<EntityId> moving =
+        flown.keySet().stream().map(NoticeRef::entity).collect(Collectors.toSet());
+    all.ownFlights()
+        .map(each -> ignoresRoutes ? each.withoutRoute() : each)
+        // A late aircraft is still flying after the declared end of its flight.
+        .filter(it ->
+            ownExtentsByNotice.containsKey(it.ref())
+                || (!it.timing().isAsDeclared() && !moving.contains(it.id())))
+        .filter(each -> flown.putIfAbsent(each.ref(), each) == null)
+        .forEach(each ->
+            flights.add(
+                new OwnFlight<>(
+                    each.ref(),
+                    PlannerFlights.flownVolumesOf(each.airspace(), each.delayUs()),
+                    Displacement.NONE,
+                    true,
+                    true)));
+    ownExtentsByNotice.forEach((ref, extents) -> {
+      if (!flown.containsKey(ref)
+          && all.hasGapFor(ref)
+          && movableFlights.keySet().stream()
+              .anyMatch(each -> canFlightReachExtents(each, extents))) {
+        throw new RefusedException(
+            RefusalCodes.VOLUMES_MISSING,
+            Sentence.of("plan.own-volumes-missing", NoticeText.shortReference(ref.entity())));
+      }
+    });
     return new PlanningProblem<>(
         flights,
         otherPartyVolumes().stream()
@@ -421,64 +455,34 @@ final class TrafficSurvey {
         moveLimits,
         nowUs,
         this::movePermission,
-        groups);
+        groups,
+        (one, other) -> !ignoresRoutes && mayMeet(flown.get(one), flown.get(other)));
   }
 
-  /**
-   * Returns one of this party's flights as an obstacle that the planner cannot move. If the
-   * flight's exact volumes are missing, the result is empty, unless a movable flight could come
-   * near it, in which case the request is refused.
-   */
-  private Optional<OwnFlight<NoticeRef>> toFixedObstacle(
-      NoticeRef ref, @Nullable Extents extents, long delayUs) {
-    try {
-      FlightAirspace airspace = store.ownAirspace(ref);
-      boolean isOnlyBlocks = ignoresRoutes && airspace.isBroad();
-      if (isOnlyBlocks && extents == null) {
-        return Optional.empty();
-      }
-      Optional<List<FlightVolume>> volumes =
-          Optional.of(
-                  isOnlyBlocks
-                      ? PlannerFlights.toFlightVolumes(airspace.declared())
-                      : PlannerFlights.flownVolumesOf(airspace, delayUs))
-              .filter(each -> !each.isEmpty());
-      if (volumes.isEmpty()
-          && extents != null
-          && movableFlights.keySet().stream()
-              .anyMatch(each -> canFlightReachExtents(each, extents))) {
-        throw new RefusedException(
-            RefusalCodes.VOLUMES_MISSING,
-            Sentence.of("plan.own-volumes-missing", NoticeText.shortReference(ref.entity())));
-      }
-      return volumes.map(known -> new OwnFlight<>(ref, known, Displacement.NONE, true, true));
-    } catch (IOException e) {
-      throw MovableFlight.diskFailureException(e);
+  /** Two flights with one call sign are exempt too, but one aircraft cannot fly both at once. */
+  private boolean mayMeet(@Nullable FlownFlight one, @Nullable FlownFlight other) {
+    if (one == null || other == null || !one.isExemptFrom(other)) {
+      return false;
     }
+    Optional<String> callSign = callSignOf(one.ref()).map(LinkedFlights::normalise);
+    return callSign.isEmpty()
+        || !callSign.equals(callSignOf(other.ref()).map(LinkedFlights::normalise));
   }
 
   /**
-   * Returns whether the parties' conditions permit a move. A move is forbidden if a party's
-   * condition allows the flight now, but would not allow it after the move. No move may end in the
-   * airspace of a flight that is airborne outside its time, or lead into a keep-out. See also
-   * {@link EarlyFlightRestrictions}.
+   * Returns whether the {@link MoveFindings} and the parties' conditions permit a move. A move is
+   * forbidden if a party's condition allows the flight now, but would not allow it after the move.
    */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
     if (flight == null) {
       return Permission.NOT_KNOWN;
     }
-    for (Held held : heldAirspaceByFlight.computeIfAbsent(ref, _ -> heldAirspaceNear(flight))) {
-      FlightAirspace moved = flight.after(move).orElse(FlightAirspace.UNKNOWN);
-      if (UntimelyFlight.isEntered(
-          held.surroundings(), held.isOwn() ? moved.flown().volumes() : moved.declared(), terms)) {
-        return Permission.OCCUPIED;
-      }
-    }
-    if (keepOuts.forbids(flight, move)
-        || earlyFlights.forbids(flight, move)
-        || flight.meetsAnyAfter(move, flownFlights)) {
-      return Permission.OCCUPIED;
+    Finding obstacle = findingsOf(ref).findObstacle(move).orElse(null);
+    if (obstacle != null) {
+      return obstacle.kind() == Kind.UNKNOWN
+          ? Permission.NOT_KNOWN
+          : obstacle.kind() == Kind.OWN_FLIGHT ? Permission.OCCUPIED_BY_OWN : Permission.OCCUPIED;
     }
     Notice notice = flight.notice();
     List<Condition> covering = notice == null ? List.of() : conditionsThatAllow(notice);
@@ -496,16 +500,6 @@ final class TrafficSurvey {
                 covering.stream().allMatch(each -> Coverage.of(moved, each, terms).covered()))
             .isPresent();
     return covered ? Permission.ALLOWED : Permission.FORBIDDEN;
-  }
-
-  private List<Held> heldAirspaceNear(MovableFlight flight) {
-    Notice own = flight.notice();
-    return UntimelyFlight.findHeld(context).stream()
-        .filter(each -> own == null || !each.notice().entity().equals(own.entity()))
-        .filter(each -> canFlightReachExtents(flight.ref(), each.heldAirspace()))
-        .map(each ->
-            new Held(each.surroundings(terms), each.notice().party().equals(context.party())))
-        .toList();
   }
 
   private List<Condition> conditionsThatAllow(Notice notice) {

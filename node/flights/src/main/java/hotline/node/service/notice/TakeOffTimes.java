@@ -1,0 +1,123 @@
+package hotline.node.service.notice;
+
+import hotline.api.query.CaseworkApi.FlightEvent;
+import hotline.flight.Departure;
+import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
+import hotline.line.notice.Notice;
+import hotline.node.base.Micros;
+import hotline.node.own.PrivateStore;
+import hotline.node.own.TakeOffTimeStore.TakeOffTime;
+import hotline.node.service.common.FlightHistory;
+import hotline.node.service.common.ViewContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Knows when this party's flights have taken off. The time is that of the option that an officer
+ * has accepted after <i>Ready</i>, or else of the first report that an exact flight is flying. A
+ * broad flight is activated with its blocks, so that report is never its take-off. Afterwards, only
+ * an officer can change the time. This class sends nothing, and is thread-safe.
+ */
+public final class TakeOffTimes {
+  /** A route that begins farther than this from the place of the take-off begins in the air. */
+  private static final long SAME_ORIGIN_MAX_MM = 10 * 1_852_000L;
+
+  private final ViewContext context;
+  private final PrivateStore store;
+  private final Activations activations;
+
+  TakeOffTimes(ViewContext context, PrivateStore store, FlightHistory history) {
+    this.context = context;
+    this.store = store;
+    activations = new Activations(history);
+  }
+
+  Activations activations() {
+    return activations;
+  }
+
+  /** Returns when a flight has taken off, if that is known. */
+  public Optional<Instant> find(Notice flight) {
+    return lookUp(flight).map(each -> Micros.toInstant(each.atUs()));
+  }
+
+  /** Returns when a flight has taken off, unless it has since been given a route from elsewhere. */
+  OptionalLong atStartOf(Notice flight, FlownRoute route) {
+    return lookUp(flight).stream()
+        .filter(each ->
+            !route.volumes().isEmpty()
+                && each.origin().distanceMm(route.origin()) <= SAME_ORIGIN_MAX_MM)
+        .mapToLong(TakeOffTime::atUs)
+        .findAny();
+  }
+
+  private Optional<TakeOffTime> lookUp(Notice flight) {
+    try {
+      Optional<TakeOffTime> stored = store.takeOffTimes().find(flight.entity());
+      return stored.isPresent()
+          ? stored.filter(each -> !each.retracted())
+          : inferFromRecord(flight);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the take-off of a flight", e);
+    }
+  }
+
+  /** Finds a take-off that an earlier release has noted, or that another node has reported. */
+  private Optional<TakeOffTime> inferFromRecord(Notice flight) throws IOException {
+    if (flight.state() == NoticeState.ACCEPTED
+        && store.takeOffs().find(flight.entity()).isEmpty()) {
+      return Optional.empty();
+    }
+    FlightAirspace airspace = store.ownAirspace(flight.versionRef());
+    if (airspace.isBroad()) {
+      return store
+          .takeOffs()
+          .findPast(flight.versionRef(), airspace)
+          .map(at -> new TakeOffTime(Micros.fromInstant(at), airspace.flown().origin(), false));
+    }
+    FlightEvent report =
+        flight.state() == NoticeState.ACCEPTED ? null : activations.reportsOf(flight).first();
+    return report == null
+        ? Optional.empty()
+        : ofReport(flight, report.version(), Micros.fromInstant(report.signed()));
+  }
+
+  /**
+   * A report is no take-off for a broad flight, or for one that was declared after its departure.
+   */
+  private Optional<TakeOffTime> ofReport(Notice flight, long version, long atUs)
+      throws IOException {
+    FlightAirspace reported = store.ownAirspace(new NoticeRef(flight.entity(), version));
+    return reported.isBroad()
+            || reported.declared().isEmpty()
+            || activations.reportsOf(flight).declaredUs()
+                >= Departure.of(reported, atUs).plannedUs()
+        ? Optional.empty()
+        : Optional.of(new TakeOffTime(atUs, reported.flown().origin(), false));
+  }
+
+  /** Stores the take-off of a flight that is about to be reported as flying for the first time. */
+  void onReport(Notice flight) throws IOException {
+    if (flight.state() == NoticeState.ACCEPTED && lookUp(flight).isEmpty()) {
+      long nowUs = Micros.fromInstant(context.clock().instant());
+      Optional<TakeOffTime> time = ofReport(flight, flight.version(), nowUs);
+      if (time.isPresent()) {
+        store.takeOffTimes().put(flight.entity(), time.get());
+      }
+    }
+  }
+
+  /** Stores what an officer says: that a flight takes off at some time, or that it has not. */
+  void state(EntityId flight, FlownRoute route, OptionalLong atUs) throws IOException {
+    store
+        .takeOffTimes()
+        .put(flight, new TakeOffTime(atUs.orElse(0), route.origin(), atUs.isEmpty()));
+  }
+}
