@@ -137,7 +137,8 @@ class FlownFlightScenesTest extends LateRouteScenes {
     var _ = declare(900, 5, false);
     var _ = declare("OTHER", route("FL150", 630, place(-25, 2), place(25, 2)));
     scene.playUntil(25);
-    assertThat(meetings()).isEmpty();
+    assertThat(meetings()).as("the declared time stays protected").hasSize(1);
+    assertThat(lateFlights()).hasSize(1);
     scene.playUntil(240);
     assertThat(meetings()).hasSize(1);
     assertThat(lateFlights()).isEmpty();

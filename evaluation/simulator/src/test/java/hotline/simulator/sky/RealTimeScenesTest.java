@@ -228,9 +228,9 @@ class RealTimeScenesTest extends CrossingScenes {
   @ParameterizedTest
   @ValueSource(strings = {"FL125", "FL110"})
   void ofTwoTakeOffsAtOnceOnlyOneIsActivatedAndTheOtherSoundsWithItsDanger(String floor) {
-    String hawk = declare(inBand(flight("HAWK1", "FL110", -400, 90), "FL100", "FL120"));
+    String hawk = declare(inBand(flight("HAWK1", "FL110", -500, 90), "FL100", "FL120"));
     String crow = declare(scene.south, inBand(flight("CROW1", "FL130", -550, 0), floor, "FL140"));
-    scene.playUntil(5);
+    scene.playUntil(180);
     assertThat(List.of(ready(scene.south, crow), ready(scene.north, hawk)))
         .allMatch(each -> each.result() == TakeOffResult.NO_KNOWN_CONFLICT);
 
@@ -238,7 +238,7 @@ class RealTimeScenesTest extends CrossingScenes {
         scene.south.api().submit(new NoticeRequest.AcceptTakeOff(crow, TakeOffChoice.NOW, null));
     var _ =
         scene.north.api().submit(new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, null));
-    scene.playUntil(15);
+    scene.playUntil(190);
 
     assertThat(List.of(own(hawk).state(), own(crow).state()))
         .containsExactlyInAnyOrder(NoticeStatus.ACTIVATED, NoticeStatus.ACCEPTED);

@@ -33,7 +33,7 @@ final class Activations {
   private static final Duration SEARCHED_BEFORE_START = Duration.ofHours(2);
 
   /** How long after the start of its first volume a flight usually takes off. */
-  private static final long DEPARTURE_MARGIN_US = 60_000_000;
+  static final long DEPARTURE_MARGIN_US = 60_000_000;
 
   /**
    * The reports about a flight.

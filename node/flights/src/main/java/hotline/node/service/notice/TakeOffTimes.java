@@ -1,7 +1,6 @@
 package hotline.node.service.notice;
 
 import hotline.api.query.CaseworkApi.FlightEvent;
-import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.line.base.EntityId;
@@ -98,7 +97,7 @@ public final class TakeOffTimes {
     return reported.isBroad()
             || reported.declared().isEmpty()
             || activations.reportsOf(flight).declaredUs()
-                >= Departure.of(reported, atUs).plannedUs()
+                >= reported.flown().startUs() + Activations.DEPARTURE_MARGIN_US
         ? Optional.empty()
         : Optional.of(new TakeOffTime(atUs, reported.flown().origin(), false));
   }
