@@ -69,6 +69,7 @@ public final class Machine implements AutoCloseable {
   private Optional<SimReceiver> receiver = Optional.empty();
   private FeedDriver feedDriver = FeedDriver.OWN_THREAD;
   private NodeConfigFile settings = NodeConfigFile.EMPTY;
+  private Map<String, Duration> delaysByLoopName = Map.of();
 
   /** An operator's action on a machine while its node is not running. */
   @FunctionalInterface
@@ -156,6 +157,18 @@ public final class Machine implements AutoCloseable {
    */
   public Path dataFolder() {
     return disk.fileSystem().getPath("/data");
+  }
+
+  /**
+   * Delays every iteration of the named background loops. A long simulation can thus save the
+   * processor time of loops that do not concern it. Loops that call other nodes are not affected.
+   */
+  public void delayLoops(Map<String, Duration> delaysByName) {
+    delaysByLoopName = Map.copyOf(delaysByName);
+  }
+
+  Duration loopDelay(String name) {
+    return delaysByLoopName.getOrDefault(name, Duration.ZERO);
   }
 
   /** Sets one of the node's settings, with effect from the next start. */

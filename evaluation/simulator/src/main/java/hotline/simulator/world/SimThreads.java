@@ -34,7 +34,10 @@ final class SimThreads implements Threads {
 
   @Override
   public Loop newLoop(String name, Duration batchDelay, Loop.IterationTask iterationTask) {
-    return new SimulatedLoop(machine.party() + ": " + name, () -> batchDelay, iterationTask);
+    return new SimulatedLoop(
+        machine.party() + ": " + name,
+        () -> batchDelay.plus(machine.loopDelay(name)),
+        iterationTask);
   }
 
   /**

@@ -1,0 +1,153 @@
+package hotline.simulator.sky;
+
+import hotline.simulator.sky.DayRoute.Kind;
+import hotline.simulator.sky.DayRoute.Leg;
+import hotline.simulator.sky.DayRoute.Level;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * A pilot of {@link FlownDayTest}, who uses the latitude that "What the pilot must do" in the
+ * manual permits. The extremes of each latitude are as likely as the values between them.
+ *
+ * @param driftS how many seconds the aircraft loses after its take-off; negative if it gains time
+ * @param reactionS how long the pilot waits before setting out for a level
+ * @param descentLeadS how much earlier than necessary a descent to the ground begins
+ * @param rateFactor the rate of climb and descent, as a multiple of the slowest one
+ * @param bandFraction where the aircraft flies in a band of levels, from 0 at its floor to 1
+ */
+record DayPilot(
+    double driftS,
+    double reactionS,
+    double descentLeadS,
+    double rateFactor,
+    double bandFraction,
+    double orbitBearing) {
+  /** How early or late the default terms allow an aircraft to be. */
+  static final int MARGIN_S = 30;
+
+  /** The part of the margin that pilots use. The rest covers the rounding of times to seconds. */
+  private static final int USED_MARGIN_S = MARGIN_S - 2;
+
+  private static final int DRIFT_DURATION_S = 300;
+
+  /** The level of each leg, as a pilot was told at some second of the day. */
+  record Clearance(int second, List<Level> levels) {}
+
+  /** Where an aircraft is in each second from its take-off to its last landing. */
+  static final class Track {
+    final int takeOffS;
+    private final DayPlace[] places;
+    private final double[] feet;
+    private final double driftS;
+
+    private Track(int takeOffS, int length, double driftS) {
+      this.takeOffS = takeOffS;
+      this.places = new DayPlace[length];
+      this.feet = new double[length];
+      this.driftS = driftS;
+    }
+
+    int endS() {
+      return takeOffS + places.length;
+    }
+
+    boolean isAirborneAt(int second) {
+      return second >= takeOffS && second < endS() && feetAt(second) > DayRoute.GROUND_FT;
+    }
+
+    DayPlace placeAt(int second) {
+      return places[second - takeOffS];
+    }
+
+    double feetAt(int second) {
+      return feet[second - takeOffS];
+    }
+
+    /** Returns the take-off time for which the aircraft is exactly on time at a second. */
+    double apparentTakeOffS(int second) {
+      return takeOffS + driftS * Math.min(1, (second - takeOffS) / (double) DRIFT_DURATION_S);
+    }
+
+    /** Returns whether both aircraft are airborne, and closer than both given distances. */
+    boolean isWithin(Track other, int second, double nm, double verticalFt) {
+      return isAirborneAt(second)
+          && other.isAirborneAt(second)
+          && Math.abs(feetAt(second) - other.feetAt(second)) < verticalFt
+          && placeAt(second).distanceNm(other.placeAt(second)) < nm;
+    }
+  }
+
+  static DayPilot random(RandomGenerator random) {
+    return new DayPilot(
+        USED_MARGIN_S * (2 * fraction(random) - 1),
+        59 * fraction(random),
+        59 * fraction(random),
+        1 + 0.5 * fraction(random),
+        fraction(random),
+        random.nextInt(360));
+  }
+
+  private static double fraction(RandomGenerator random) {
+    return Math.clamp(random.nextDouble(-0.5, 1.5), 0, 1);
+  }
+
+  /**
+   * Flies a route. A pilot who leaves within the margin of the planned time stays within it. Any
+   * other stays within the margin of the real take-off.
+   *
+   * @param clearances what the pilot was told, oldest first. The first applies from the take-off.
+   */
+  Track fly(DayRoute route, int plannedS, int takeOffS, List<Clearance> clearances) {
+    int lateS = takeOffS - plannedS;
+    double drift =
+        Math.abs(lateS) <= USED_MARGIN_S
+            ? Math.clamp(driftS, -USED_MARGIN_S - lateS, USED_MARGIN_S - lateS)
+            : driftS;
+    var track = new Track(takeOffS, (int) (route.durationS() + drift), drift);
+    double feetPerSecond = rateFactor * route.feetPerMinute() / 60;
+    double feet =
+        route.isSortie() ? DayRoute.GROUND_FT : heightIn(clearances.getFirst().levels.getFirst());
+    for (int second = takeOffS; second < track.endS(); second++) {
+      double routeS = second - track.apparentTakeOffS(second);
+      double target = targetFt(route, routeS, levelsAt(clearances, second));
+      feet += Math.clamp(target - feet, -feetPerSecond, feetPerSecond);
+      feet = Math.min(feet, DayRoute.GROUND_FT + feetPerSecond * secondsToDescend(route, routeS));
+      track.places[second - takeOffS] = route.placeAt(routeS, orbitBearing);
+      track.feet[second - takeOffS] = feet;
+    }
+    return track;
+  }
+
+  private List<Level> levelsAt(List<Clearance> clearances, int second) {
+    for (Clearance each : clearances.reversed()) {
+      if (each.second + reactionS <= second) {
+        return each.levels;
+      }
+    }
+    return clearances.getFirst().levels;
+  }
+
+  private double targetFt(DayRoute route, double routeS, List<Level> levels) {
+    int leg = route.legAt(routeS - reactionS);
+    boolean isOnGround = routeS < reactionS || route.legs().get(leg).kind() == Kind.STOP;
+    return route.isSortie() && isOnGround ? DayRoute.GROUND_FT : heightIn(levels.get(leg));
+  }
+
+  private double heightIn(Level level) {
+    return level.floorFt() + bandFraction * (level.ceilingFt() - level.floorFt());
+  }
+
+  /** Returns the time that is left until the aircraft must be on the ground. */
+  private double secondsToDescend(DayRoute route, double routeS) {
+    for (Leg leg : route.legs().subList(route.legAt(routeS), route.legs().size())) {
+      if (leg.kind() == Kind.STOP) {
+        return 0;
+      }
+      if (leg.kind() == Kind.APPROACH) {
+        return Math.max(0, leg.endS() - routeS - descentLeadS);
+      }
+    }
+    return Double.POSITIVE_INFINITY;
+  }
+}

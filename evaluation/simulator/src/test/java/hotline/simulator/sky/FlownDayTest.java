@@ -1,0 +1,75 @@
+package hotline.simulator.sky;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.simulator.Simulator;
+import hotline.simulator.sky.FlownDay.Violation;
+import hotline.testkit.GateTest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lets two parties plan and fly up to twelve sorties in 45 minutes, with every feature at once.
+ * Aircraft leave early, late or not at all, and the officers press what their screens offer, in any
+ * order. The test has three rules:
+ *
+ * <ol>
+ *   <li>Whenever two airborne aircraft come within the minima, a conflict or a mark that names both
+ *       flights has been shown since the last press that changed either. Traffic alerts do not
+ *       count.
+ *   <li>An option that was shown as clear puts no two aircraft on course to come within the minima,
+ *       unless both parties move at once.
+ *   <li>The answer of Ready names a STOP, DISTRESS or WARNING near the route, a flight nearby that
+ *       is off its plan, and a suspension.
+ * </ol>
+ *
+ * <p>Only formations, intended meetings, and unamended delays that the checking node could not know
+ * are exempt. Each exemption is counted, and the counts are printed.
+ *
+ * <p>{@code -Dhotline.skies=FIRST,COUNT} selects other seeds. {@link DayOfficer} has the table of
+ * presses.
+ */
+@GateTest
+class FlownDayTest {
+  @Test
+  void everyLossOfSeparationWasShownAndNoClearOptionCausesOne() {
+    Map<String, Integer> counts = new TreeMap<>();
+    Map<String, Set<Long>> failingSeedsByRule = new TreeMap<>();
+    List<String> reports = new ArrayList<>();
+    for (long seed : SkyOracleTest.seeds(2, 20).toArray()) {
+      FlownDay day = Simulator.withLoggingDisabled(() -> play(seed));
+      day.counts.forEach((what, count) -> counts.merge(what, count, Integer::sum));
+      for (Violation each : day.violations) {
+        System.out.println(each.text());
+        reports.add(each.text());
+        failingSeedsByRule.computeIfAbsent(each.rule(), _ -> new TreeSet<>()).add(seed);
+      }
+    }
+    counts.forEach((what, count) -> System.out.printf("%6d %s%n", count, what));
+
+    assertThat(failingSeedsByRule)
+        .as(
+            "the failing seeds; all failures are printed, and the first is %s",
+            reports.stream().limit(1).toList())
+        .isEmpty();
+    assertThat(counts).containsKeys("loss: shown", "option: shown as clear", "press: Ready");
+  }
+
+  private static FlownDay play(long seed) {
+    try (var day = new FlownDay(seed)) {
+      try {
+        day.play();
+      } catch (RuntimeException e) {
+        // The remaining seeds are still played.
+        e.printStackTrace(System.out);
+        day.fail("exception", e.toString(), day.flights);
+      }
+      return day;
+    }
+  }
+}
