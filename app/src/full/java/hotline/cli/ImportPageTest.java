@@ -94,10 +94,11 @@ class ImportPageTest {
             OfficerBrowser.open(OfficerBrowser.launchChromium(playwright), line.northData)) {
       desk.page().setViewportSize(1366, 768);
       desk.navigateTo("/notices/import").unfold("Or paste").fillField("pasted", plans);
-      desk.pressButton("Read the text").awaitText("main", "WIL is neither a point of the terms");
+      desk.pressButton("Read the text").awaitText("main", "WIL is not one of our points");
       desk.screenshot("flight-plan-questions");
       desk.locateAll("[name=map-category-default]").selectOption("patrol");
       desk.fillField("map-point-WIL", "4711N00754E").fillField("map-stay-radius", "8 NM");
+      desk.locateAll("[name=remember][value=point-WIL]").first().check();
       desk.pressButton("Apply to all items").awaitText("main", "5 min after off-blocks");
       desk.screenshot("flight-plan-review");
       desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
@@ -114,6 +115,20 @@ class ImportPageTest {
       assertThat(Cli.runSuccessfully("notice import --declare --data", line.northData, file))
           .asString()
           .contains("Items sent: 1 of 1");
+
+      desk.navigateTo("/points")
+          .awaitText("main", "remembered from an import")
+          .unfold("Load a list");
+      desk.locateAll("input[type=file]")
+          .setInputFiles(
+              Files.writeString(line.scratchFile("points.csv"), "name,lat,lon\nFRI,46.8,7.2\n"));
+      desk.pressButton("Load a list").awaitText("main", "loaded from a file");
+      desk.locateAll("tbody a").first().click();
+      desk.page().waitForURL("**correct=0");
+      desk.locateAll("form[action$='/points'] [name=position]").fill("46.78N 7.22E");
+      desk.screenshot("points");
+      desk.locateAll("form[action$='/points'] button.go").click();
+      desk.awaitText("#told", "FRI is saved as 46.78 N");
     }
   }
 }

@@ -68,6 +68,38 @@ class SpreadsheetCommandsTest {
   }
 
   @Test
+  void pointsAreRememberedLoadedListedAndBackedUp() throws IOException {
+    Path north = line.northData;
+    String plan = "(FPL-HBABC-VG-C172/L-S/S-LSZB0800-N0110A055 DCT WIL DCT-LSZF0025-DOF/300304)";
+    Path first = Files.writeString(folder.resolve("first.txt"), plan);
+    Path second = Files.writeString(folder.resolve("second.txt"), plan.replace("300304", "300305"));
+    runSuccessfully(
+        "notice import --remember --map category-default=transit --map point-WIL=4711N00754E --data",
+        north,
+        first);
+    assertThat(runSuccessfully("notice import --data", north, second).out())
+        .contains("WIL: from our points (remembered from an import");
+
+    Path list = Files.writeString(folder.resolve("list.csv"), "name,lat,lon\nFRI,46.78,7.22\n");
+    runSuccessfully("point load --data", north, list);
+    runSuccessfully(
+        "point load --replace --data",
+        north,
+        Files.writeString(list, "name,lat,lon\nSPR,46.47,6.45\n"));
+    runSuccessfully("point stretch --data", north, singleArgument("WIL G5 SPR"), "DCT");
+    assertThat(runForJson(north, "point list"))
+        .extracting(point -> point.get("name").asString())
+        .containsExactly("SPR", "WIL", "WIL G5 SPR");
+
+    Path backup = folder.resolve("north.zip");
+    Path restored = folder.resolve("restored");
+    runSuccessfully("backup --data", north, "--out", backup);
+    runSuccessfully("restore --data", restored, backup);
+    assertThat(restored.resolve("points.json"))
+        .hasSameTextualContentAs(north.resolve("points.json"));
+  }
+
+  @Test
   void distantTownIsRefusedUntilItsCountryIsGiven() {
     String declare =
         "notice declare --category transit --start 2030-01-01T10:00Z --end 2030-01-01T11:00Z"

@@ -54,9 +54,10 @@ final class EveryFeatureCheck {
     assertThat(site.run("", "record verify FOLDER/restored").get("entries").asLong()).isPositive();
     Stream<String> names =
         Stream.of("officers/accounts.json", "officers/tokens.json", "layers.json", "dted", "calls");
-    // Releases up to 0.7.0 write no transfers.
+    // Releases up to 0.7.0 write no transfers, and those up to 0.9.0 no points.
     Stream<String> transfers =
-        Stream.of("transfers").filter(each -> Files.exists(site.path("south/" + each)));
+        Stream.of("transfers", "points.json")
+            .filter(each -> Files.exists(site.path("south/" + each)));
     for (String name : Stream.concat(names, transfers).toList()) {
       try (Stream<Path> files = Files.walk(site.path("south/" + name))) {
         assertThat(files.filter(Files::isRegularFile))

@@ -200,6 +200,10 @@ final class EveryFeatureWriter {
               .toList();
       site.run("south", "notice intend " + references.getFirst() + " " + references.getLast());
     }
+    // Releases up to 0.9.0 have no list of points.
+    if (site.attempt("south", "point list").code() == 0) {
+      site.run("south", "point set WIL 4711N00754E");
+    }
     site.run("south", "proximity off --category patrol");
     site.run("south", "positions stop east");
     site.run("south", "positions ignore east");

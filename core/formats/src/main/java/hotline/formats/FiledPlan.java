@@ -10,9 +10,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param steps the departure, the elements of the route, and the destination
  * @param duration the time from take-off to arrival, including the stays
+ * @param taxi the time from off-blocks to take-off, if the plan states it
  */
 public record FiledPlan(
-    int aircraftCount, List<Step> steps, Duration duration, boolean hasAlternates) {
+    int aircraftCount,
+    List<Step> steps,
+    Duration duration,
+    boolean hasAlternates,
+    List<Estimate> estimates,
+    @Nullable Duration taxi,
+    PlanRemarks remarks) {
   /**
    * A point, or a published route between two points.
    *
@@ -37,8 +44,19 @@ public record FiledPlan(
     }
   }
 
-  /** A true airspeed, with one level, the two levels of a cruise climb, or none for {@code VFR}. */
-  public record Cruise(double knots, List<Level> levels) {}
+  /**
+   * A true airspeed, with one level, the two levels of a cruise climb, or none for {@code VFR}.
+   *
+   * @param isOpenClimb whether a cruise climb continues above its only level, as {@code PLUS} says
+   */
+  public record Cruise(double knots, List<Level> levels, boolean isOpenClimb) {}
+
+  /**
+   * The time from take-off to a point or a boundary, from {@code EET/}.
+   *
+   * @param position the position, if the message gives coordinates
+   */
+  public record Estimate(String name, @Nullable Position position, Duration elapsed) {}
 
   /** A level as it can be typed, and its nominal height, by which levels can be ordered. */
   public record Level(String text, long feet) {}

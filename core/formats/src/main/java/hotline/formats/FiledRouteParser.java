@@ -1,6 +1,7 @@
 package hotline.formats;
 
 import hotline.airspace.Position;
+import hotline.airspace.typed.Typed;
 import hotline.formats.FiledPlan.Cruise;
 import hotline.formats.FiledPlan.Level;
 import hotline.formats.FiledPlan.Step;
@@ -10,9 +11,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +27,19 @@ final class FiledRouteParser {
   private static final double FEET_PER_METRE = 1 / 0.3048;
   private static final String LEVEL = "[FA]\\d{3}|[SM]\\d{4}";
   private static final Pattern CRUISE =
-      Pattern.compile("([NK]\\d{4}|M\\d{3})(?:VFR|(" + LEVEL + ")(" + LEVEL + ")?)");
+      Pattern.compile("([NK]\\d{4}|M\\d{3})(?:VFR|(" + LEVEL + ")(" + LEVEL + "|PLUS)?)");
   private static final Pattern POINT = Pattern.compile("(?:C/)?([A-Z\\d]{1,15})(?:/(\\w+))?");
   private static final Pattern STAY = Pattern.compile("STAY\\d/(\\d\\d[0-5]\\d)");
   private static final Pattern DELAY = Pattern.compile("([A-Z\\d]{2,15})(\\d\\d[0-5]\\d)");
   private static final Pattern COORDINATES =
       Pattern.compile(
           "(?<![\\d.])(\\d\\d)([0-5]\\d)?([0-5]\\d)?([NS]) ?(\\d{3})([0-5]\\d)?([0-5]\\d)?([EW])");
+
+  /** What makes coordinates a reference point: a distance, a direction or further coordinates. */
+  private static final Pattern OFFSET =
+      Pattern.compile(
+          "\\d ?(?:NM|KM|MI|MILES?|M|DEG\\w*)\\b|\\d{3} ?/? ?\\d{2,3}|\\d{2}[NS] ?\\d"
+              + "|\\b(?:(?:NORTH|SOUTH|EAST|WEST)\\w*|[NSEW]{1,3}) (?:OF|FM|FROM)\\b");
 
   /** The form of an airway or a procedure. A fix can have it too, as in {@code ZH502}. */
   private static final Pattern DESIGNATOR = Pattern.compile("[A-Z]{1,6}\\d{1,4}[A-Z]?");
@@ -133,6 +142,9 @@ final class FiledRouteParser {
     String text = aerodrome.details();
     Matcher coordinates = COORDINATES.matcher(text);
     if (coordinates.find()) {
+      if (OFFSET.matcher(COORDINATES.matcher(text).replaceFirst(" ")).find()) {
+        throw new BadInput("filed.aerodrome-offset");
+      }
       String name = coordinates.group().replace(" ", "");
       return new Step(name, positionOf(coordinates), Role.SITE, cruise, Duration.ZERO);
     }
@@ -144,7 +156,15 @@ final class FiledRouteParser {
     return new Step(name, null, Role.SITE, cruise, Duration.ZERO);
   }
 
-  private static Position positionOf(Matcher found) {
+  /** Returns the valid coordinates in a text. */
+  static Stream<Position> positionsIn(String text) {
+    return COORDINATES
+        .matcher(text)
+        .results()
+        .flatMap(each -> Typed.of(() -> positionOf(each)).asOptional().stream());
+  }
+
+  private static Position positionOf(MatchResult found) {
     double lat = degreesOf(found, 1);
     double lng = degreesOf(found, 5);
     if (lat > 90
@@ -157,7 +177,7 @@ final class FiledRouteParser {
         found.group(4).equals("S") ? -lat : lat, found.group(8).equals("W") ? -lng : lng);
   }
 
-  private static double degreesOf(Matcher found, int firstGroup) {
+  private static double degreesOf(MatchResult found, int firstGroup) {
     return numberOf(found.group(firstGroup))
         + numberOf(found.group(firstGroup + 1)) / 60.0
         + numberOf(found.group(firstGroup + 2)) / 3_600.0;
@@ -180,7 +200,7 @@ final class FiledRouteParser {
     }
     List<Level> levels =
         IntStream.of(2, 3)
-            .filter(group -> cruise.group(group) != null)
+            .filter(group -> cruise.group(group) != null && !cruise.group(group).equals("PLUS"))
             .mapToObj(group -> levelOf(cruise.group(group)))
             .toList();
     int speed = numberOf(cruise.group(1).substring(1));
@@ -190,7 +210,7 @@ final class FiledRouteParser {
           case 'K' -> speed / 1.852;
           default -> speed / 100.0 * speedOfSoundKnots(levels);
         };
-    return new Cruise(knots, levels);
+    return new Cruise(knots, levels, text.endsWith("PLUS"));
   }
 
   /** Returns the speed of sound in the standard atmosphere. */
@@ -199,7 +219,7 @@ final class FiledRouteParser {
     return 38.968 * Math.sqrt(Math.max(216.65, 288.15 - 0.0019812 * feet));
   }
 
-  private static Level levelOf(String text) {
+  static Level levelOf(String text) {
     long number = numberOf(text.substring(1));
     return switch (text.charAt(0)) {
       case 'F' -> new Level("FL" + text.substring(1), 100 * number);

@@ -1,6 +1,7 @@
 package hotline.formats;
 
 import hotline.airspace.Position;
+import hotline.formats.freetext.StatedHeight;
 import hotline.text.BadInput;
 import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
@@ -9,7 +10,11 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
@@ -21,6 +26,14 @@ final class GpxParser {
   static final long POINT_HEAP_BYTES = 128;
 
   private static final double ELEVATION_MAX_M = 100_000;
+  private static final double FEET_PER_METRE = 1 / 0.3048;
+  private static final int LEVELS_MAX = 100;
+  private static final int REMARK_LENGTH_MAX = 2_000;
+
+  /** The elements in which the extensions of planning programs give a level. */
+  private static final Pattern LEVEL_TAG =
+      Pattern.compile("(?i)(?:cruis(?:e|ing)|planned|flight|max)?[-_]?(?:level|alt|altitude)|fl");
+
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(?:\\d{1,9}(?:\\.\\d{0,40})?|\\.\\d{1,40})(?:[eE][-+]?\\d{1,2})?");
 
@@ -28,8 +41,10 @@ final class GpxParser {
   private static final class Draft {
     final String element;
     final List<GpxPath.Point> points = new ArrayList<>();
+    final SequencedSet<GpxPath.StatedLevel> levels = new LinkedHashSet<>();
     int line;
     int segmentCount;
+    double highestFeet;
     @Nullable Sentence error;
 
     Draft(String element, int line) {
@@ -39,7 +54,20 @@ final class GpxParser {
 
     GpxPath toPath() {
       Sentence fault = error == null && points.size() < 2 ? Sentence.of("gpx.one-point") : error;
-      return new GpxPath(line, element, List.copyOf(points), segmentCount, fault);
+      return new GpxPath(
+          line, element, List.copyOf(points), segmentCount, List.copyOf(levels), fault);
+    }
+
+    /** Notes a height. Of a great many, the first and the highest are enough for a comparison. */
+    void addLevel(List<Double> feet, boolean isRemark) {
+      double top = Collections.min(feet);
+      if (levels.size() >= LEVELS_MAX && top > highestFeet) {
+        levels.removeLast();
+      }
+      if (levels.size() < LEVELS_MAX) {
+        levels.add(new GpxPath.StatedLevel(feet, isRemark));
+      }
+      highestFeet = Math.max(highestFeet, top);
     }
   }
 
@@ -106,12 +134,43 @@ final class GpxParser {
       // Garmin's extension "rpt" gives the course between two points of a route.
       case "wpt", "rtept", "trkpt", "rpt" -> readPoint(xml, path, line);
       default -> {
+        String value = xml.getAttributeValue(null, "value");
+        String type = Objects.requireNonNullElse(xml.getAttributeValue(null, "type"), "");
         String text = readChildren(xml, path);
-        mentionsBroad |=
-            List.of("name", "desc", "cmt", "keywords", "type").contains(tag)
-                && DisclosureWords.mentionsBroad(text);
+        if (LEVEL_TAG.matcher(tag).matches()) {
+          readLevel(value == null ? text : value, type, path);
+        } else if (List.of("name", "desc", "cmt", "keywords", "type").contains(tag)) {
+          mentionsBroad |= DisclosureWords.mentionsBroad(text);
+          heightsIn(text).forEach(feet -> path.addLevel(List.of(feet), true));
+        }
       }
     }
+  }
+
+  /** Notes a level. SkyDemon gives the type A for an altitude in feet, and F for a flight level. */
+  private static void readLevel(String text, String type, Draft path) {
+    Double number = numberOf(text, ELEVATION_MAX_M);
+    if (number == null) {
+      heightsIn(text).forEach(feet -> path.addLevel(List.of(feet), false));
+    } else if (number > 0) {
+      double flightLevelFeet = number < 1_000 ? 100 * number : number;
+      path.addLevel(
+          switch (type) {
+            case "A" -> List.of(number);
+            case "F" -> List.of(flightLevelFeet);
+            default -> List.of(number, number * FEET_PER_METRE, flightLevelFeet);
+          },
+          false);
+    }
+  }
+
+  private static List<Double> heightsIn(String text) {
+    return text.chars().noneMatch(Character::isDigit)
+        ? List.of()
+        : StatedHeight.findAll(text.substring(0, Math.min(text.length(), REMARK_LENGTH_MAX)))
+            .stream()
+            .map(StatedHeight::feet)
+            .toList();
   }
 
   private void readPoint(XMLStreamReader xml, Draft path, int line) throws XMLStreamException {

@@ -4,7 +4,6 @@ import hotline.airspace.Position;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,24 +12,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param element {@code rte}, {@code trk} or {@code wpt}
  * @param segmentCount the number of parts in which a track was recorded
+ * @param levels the heights that the file states in addition to the elevations
  * @param error the reason why the path cannot be used, or null
  */
 public record GpxPath(
-    int line, String element, List<Point> points, int segmentCount, @Nullable Sentence error) {
+    int line,
+    String element,
+    List<Point> points,
+    int segmentCount,
+    List<StatedLevel> levels,
+    @Nullable Sentence error) {
   /** A point. Its elevation can be that of the aircraft or that of the ground. */
   public record Point(Position position, @Nullable Double elevationM, @Nullable Instant time) {}
 
   /**
-   * Returns whether this is a track whose points all have times, in ascending order. The time of
-   * any other point is usually that at which it was drawn.
+   * A height in an extension or a description.
+   *
+   * @param feet its readings, of which there are several if it has no unit
+   * @param isRemark whether it stands in free text, where a low one may be that of the ground
    */
-  public boolean isTimed() {
-    List<Instant> times = points.stream().map(Point::time).filter(each -> each != null).toList();
-    return element.equals("trk")
-        && times.size() == points.size()
-        && times.size() > 1
-        && times.getFirst().isBefore(times.getLast())
-        && IntStream.range(1, times.size()).noneMatch(i -> times.get(i).isBefore(times.get(i - 1)));
+  public record StatedLevel(List<Double> feet, boolean isRemark) {}
+
+  GpxPath withPoints(List<Point> next) {
+    return new GpxPath(line, element, List.copyOf(next), segmentCount, levels, error);
   }
 
   /** Returns whether every point has an elevation. Programs write 0 throughout for none. */

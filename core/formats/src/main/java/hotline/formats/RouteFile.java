@@ -65,8 +65,8 @@ public record RouteFile(
 
   /** Returns whether a text has a message that no NOTAM, airspace file or table merely quotes. */
   private static boolean beginsWithMessages(String content) {
-    String text = AtsMessageParser.normalise(content.replace('\t', '|'));
-    int offset = AtsMessageParser.findFirst(text.replace('|', ' '));
+    String text = AtsText.normalise(content.replace('\t', '|'));
+    int offset = AtsText.findFirst(text.replace('|', ' '));
     if (offset < 0 || content.matches("(?s)(?:<[?!a-z]|\\{|\\[\\s*+\\{).*")) {
       return false;
     }
@@ -95,7 +95,7 @@ public record RouteFile(
         throw new BadInput("import.too-little-memory", 1);
       }
     }
-    String text = AtsMessageParser.normalise(all.toString());
+    String text = AtsText.normalise(all.toString());
     boolean hasNotams = AirspaceFile.NOTAM_DETECTION_PATTERN.matcher(text).find();
     return new RouteFile(
         AtsMessageParser.parse(text, heapBytesMax / STEP_HEAP_BYTES),

@@ -45,7 +45,7 @@ public record SimplifiedTrack(Position origin, List<Leg> legs, long deviationMm)
   /** A range of points, and the one among them that is farthest from its leg. */
   private record Span(int first, int last, int farthest, double deviationMm) {}
 
-  /** Simplifies a path that {@linkplain GpxPath#isTimed has times}. */
+  /** Simplifies a result of {@link GpxTimes#fromTakeOff}. */
   public static SimplifiedTrack atRecordedTimes(GpxPath path) {
     List<GpxPath.Point> points = path.points();
     var start = Objects.requireNonNull(points.getFirst().time());

@@ -52,6 +52,7 @@ public final class UnsupportedFormats {
           new Signature("\\Alatitude,longitude,.{0,80}curvesize", MISSION, "Litchi"),
           new Signature("\\AFPN/RI:", ROUTE, "Garmin"),
           new Signature("(?i)\\A[IA]\\s++\\d++ version", ROUTE, "X-Plane"),
+          new Signature("(?m)^\\h*+- ?TITLE [A-Z]{3,8}\\b", "import.unsupported.adexp"),
           new Signature("(?m)^H[FO]DTE(?:DATE:)? ?\\d{6}", "import.unsupported.igc"),
           new Signature("(?m)^(?:MSGID/ACO\\b|ACMID/)", "import.unsupported.aco"),
           new Signature(

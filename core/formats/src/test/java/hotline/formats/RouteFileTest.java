@@ -117,6 +117,76 @@ class RouteFileTest {
         .containsExactly(expected, "LSZB WIL LSZF");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"(FPL A/B 123-HBXYZ", "(FPLA/B123 -HBXYZ", "(FРL-HBXYZ", "FPL-HBXYZ"})
+  void unusualBeginningOfAPlanIsRead(String start) {
+    assertThat(read(PLAN + "\n" + PLAN.replace("(FPL-HBABC", start)).messages())
+        .map(AtsMessage::callSign)
+        .containsExactly("HBABC", "HBXYZ");
+  }
+
+  /**
+   * Inserts pieces of messages, address lines and prose between two plans. Each plan must be read
+   * as it is alone, and an insertion with a word of its own must be listed.
+   */
+  @Test
+  void noInsertedTextMakesAPlanOrItselfVanish() {
+    String last = PLAN.replace("HBABC", "HBXYZ");
+    List<String> pieces =
+        List.of(
+            "(",
+            ")",
+            "-",
+            "\n",
+            "\n\n",
+            " ",
+            "/",
+            "(FPL-",
+            "FPL-",
+            "(SHR-ZZZZZ-",
+            "(XYZ-",
+            "(ФПЛ-",
+            "(DLA-AB-",
+            "HAWK 2-IM-",
+            "LSZB0800-",
+            "RMK/",
+            "\nNNNN\n",
+            "\nFF LSZBZPZX\n",
+            "> ",
+            "\"",
+            "WORD",
+            PLAN.substring(1, 40));
+    var random = new Random(Long.getLong("seed", 1));
+    for (int i = 0; i < 3_000; i++) {
+      String inserted =
+          random.ints(random.nextInt(8), 0, pieces.size()).mapToObj(pieces::get).collect(joining());
+      List<AtsMessage> messages = read(PLAN + inserted + last).messages();
+      assertThat(List.of(messages.getFirst(), messages.getLast()))
+          .as(inserted)
+          .map(each -> each.callSign() + " " + describe(each))
+          .containsExactly("HBABC LSZB WIL LSZF", "HBXYZ LSZB WIL LSZF");
+      assertThat(messages.size())
+          .as(inserted)
+          .isGreaterThanOrEqualTo(
+              inserted.matches("(?s).*(WORD|RMK|-[A-Z]).*") && !inserted.contains("NNNN") ? 3 : 2);
+    }
+  }
+
+  @Test
+  void damagedPlanBetweenTwoOthersIsAlwaysListed() {
+    for (int at = 0; at < PLAN.length(); at++) {
+      for (String damage : List.of("", " ", "Ж", "(", ")", "\n")) {
+        String damaged = PLAN.substring(0, at) + damage + PLAN.substring(at + 1);
+        for (String first : List.of(PLAN, PLAN.substring(1, PLAN.length() - 1))) {
+          List<AtsMessage> messages = read(first + "\n" + damaged + "\n" + PLAN).messages();
+          assertThat(messages.size() > 2 || messages.getFirst().error() != null)
+              .as(damaged)
+              .isTrue();
+        }
+      }
+    }
+  }
+
   @Test
   void machNumberIsConvertedAtItsLevel() {
     FiledPlan plan = read(PLAN.replace("N0110A055", "M082F390")).messages().getFirst().plan();
@@ -146,7 +216,7 @@ class RouteFileTest {
             Position.ofDegrees(46.912222, 7.499167),
             Position.ofDegrees(47.178333, 7.905833),
             Position.ofDegrees(47.443333, 8.233611));
-    assertThat(route.isTimed()).isFalse();
+    assertThat(GpxTimes.fromTakeOff(route)).isEmpty();
   }
 
   @Test
@@ -211,7 +281,8 @@ class RouteFileTest {
         bearing = Math.floorMod(bearing + turn, 360_000);
         at = at.toward(bearing, stepMm);
       }
-      var track = SimplifiedTrack.atRecordedTimes(new GpxPath(1, "trk", points, 1, null));
+      var track =
+          SimplifiedTrack.atRecordedTimes(new GpxPath(1, "trk", points, 1, List.of(), null));
       assertThat(track.legs()).hasSizeLessThanOrEqualTo(SimplifiedTrack.LEGS_MAX);
       assertThat(track.deviationMm()).isLessThan(seed < 3 ? 800_000 : 10_000_000);
       for (int i = 0; i < points.size(); i++) {

@@ -48,19 +48,26 @@ final class AirportCodes {
     }
   }
 
+  /** Adds the code of a distant airport to the question, and returns that airport. */
+  Optional<Landmark> note(String text) {
+    String code = text.toUpperCase(Locale.ROOT);
+    Optional<Landmark> airport =
+        findDistant(text)
+            .filter(_ -> airportsByCode.size() < CODES_MAX || airportsByCode.containsKey(code));
+    airport.ifPresent(each -> airportsByCode.put(code, each));
+    return airport;
+  }
+
   /**
    * Adds the country to the code of a distant airport, and returns any other text unchanged.
    *
    * @throws BadInput if the officer has not yet accepted the airports
    */
   String qualify(String text) {
-    Landmark airport = findDistant(text).orElse(null);
-    String code = text.toUpperCase(Locale.ROOT);
-    if (airport == null
-        || (airportsByCode.size() >= CODES_MAX && !airportsByCode.containsKey(code))) {
+    Landmark airport = note(text).orElse(null);
+    if (airport == null) {
       return text;
     }
-    airportsByCode.put(code, airport);
     if (!isAccepted()) {
       throw new BadInput("spreadsheet.awaits-airports");
     }

@@ -5,14 +5,16 @@ import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One message or path of a file from a planning program, as the node has read it.
  *
  * @param cell the name of the item in the review, such as {@code DLA 2}
- * @param subject the flight that the item concerns; null if the item has faults
+ * @param subject the flight that the item concerns; it may be null if the item has faults
  * @param plan the sortie; null unless the action is to declare it, and the item has no faults
+ * @param concerns the call signs that an item may contradict, if it cannot be read at all
  */
 public record ListedSortie(
     int line,
@@ -21,7 +23,8 @@ public record ListedSortie(
     String label,
     @Nullable Subject subject,
     @Nullable Plan plan,
-    List<Sentence> faults) {
+    List<Sentence> faults,
+    Set<String> concerns) {
   /** The departure of a GPX path, whose destination is a digest of its points. */
   public static final String GPX_DEPARTURE = "GPX";
 

@@ -58,18 +58,22 @@ final class RowSortie {
     if (!cells.faults.isEmpty()) {
       return Optional.empty();
     }
-    return cells.attempt(
-        field,
-        () ->
-            cells.table.sorties.apply(
-                new NoticeRequest.Route(
-                    List.of(readText().write()),
-                    null,
-                    band.map(RowHeights.Band::floor).orElse(null),
-                    band.map(RowHeights.Band::ceiling).orElse(null),
-                    start.orElseThrow().toString(),
-                    end.map(Instant::toString).orElse(null),
-                    null)));
+    Optional<EnteredFlight> sortie =
+        cells.attempt(
+            field,
+            () ->
+                cells.table.sorties.apply(
+                    new NoticeRequest.Route(
+                        List.of(readText().write()),
+                        null,
+                        band.map(RowHeights.Band::floor).orElse(null),
+                        band.map(RowHeights.Band::ceiling).orElse(null),
+                        start.orElseThrow().toString(),
+                        end.map(Instant::toString).orElse(null),
+                        null)));
+    sortie.ifPresent(each ->
+        NominalBand.checkBases(each, cells.input).forEach(warning -> cells.warn(field, warning)));
+    return sortie;
   }
 
   /**
@@ -85,6 +89,12 @@ final class RowSortie {
     }
     if (cells.has("to") && rows.size() > 1 && repeats(rows.getLast(), rows.get(rows.size() - 2))) {
       rows.removeLast();
+    }
+    if (!text.usesDct()) {
+      // Every airport is looked up first, so that the question lists all of them.
+      rows.forEach(row -> cells.table.airports.note(row.place()));
+      rows.replaceAll(
+          row -> new SortieText.Row(cells.table.airports.qualify(row.place()), row.items()));
     }
     SortieText joined = new SortieText(rows, text.options(), text.usesDct());
     if (!SortieText.isSortie(List.of(joined.write()))) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The messages are applied in the order of the file, so a delay or a cancellation can concern a
  * plan above it. Only the last message about a flight carries out anything, and it includes the
- * effects of the earlier ones.
+ * effects of the earlier ones. It is not ticked if an item that cannot be used may concern the same
+ * flight, wherever that stands, because a thread of mails has the latest message first.
  */
 final class SortieMatcher {
   /** A longer delay into the next day is more likely an attempt to advance the flight. */
@@ -101,6 +103,7 @@ final class SortieMatcher {
             .flatMap(each -> Optional.ofNullable(each.flight).stream())
             .map(DeclaredFlight::entity)
             .collect(Collectors.toSet());
+    Map<String, String> unusedCells = findUnusedCells(items, entries.keySet());
     List<RowDecision> decisions = new ArrayList<>();
     for (int i = 0; i < items.size(); i++) {
       ListedSortie item = items.get(i);
@@ -108,6 +111,11 @@ final class SortieMatcher {
       String last = entry == null ? "" : requireNonNull(entry.lastItem).cell();
       if (entry != null && last.equals(item.cell())) {
         decisions.add(decide(item, entry, touched));
+        Stream.of(item.label(), legOf(item))
+            .flatMap(key -> Stream.ofNullable(unusedCells.get(key)))
+            .findFirst()
+            .ifPresent(
+                cell -> decisions.getLast().warnings.add(Sentence.of("filed.contradicted", cell)));
         continue;
       }
       var decision = new RowDecision(item, null, null, null);
@@ -119,6 +127,34 @@ final class SortieMatcher {
       decisions.add(decision);
     }
     return decisions;
+  }
+
+  /** Returns the items that were not applied, by the call sign or the leg that they may concern. */
+  private static Map<String, String> findUnusedCells(
+      List<ListedSortie> items, Set<Integer> applied) {
+    Map<String, String> cells = new HashMap<>();
+    for (int i = 0; i < items.size(); i++) {
+      ListedSortie item = items.get(i);
+      if (!applied.contains(i)) {
+        item.concerns().forEach(label -> cells.putIfAbsent(label, item.cell()));
+        if (item.subject() != null && !item.label().isEmpty()) {
+          boolean isPlan = item.action() == ListedSortie.Action.DECLARE;
+          cells.putIfAbsent(isPlan ? legOf(item) : item.label(), item.cell());
+        }
+      }
+    }
+    return cells;
+  }
+
+  private static String legOf(ListedSortie item) {
+    Subject subject = requireNonNull(item.subject());
+    return item.label()
+        + " "
+        + subject.departure()
+        + " "
+        + subject.day()
+        + " "
+        + subject.destination();
   }
 
   private Entry apply(ListedSortie item) {

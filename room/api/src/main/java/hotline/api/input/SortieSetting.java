@@ -17,6 +17,7 @@ public enum SortieSetting {
   RATE("filed.ask.rate", Scope.FILE),
   STAY_RADIUS("filed.ask.stay-radius", Scope.FILE),
   VFR_LEVELS("filed.ask.vfr-levels", Scope.FILE),
+  CLIMB_TOP("filed.ask.climb-top", Scope.FILE),
   CALL_SIGN("gpx.ask.call-sign", Scope.FILE),
   TAKE_OFF("gpx.ask.take-off", Scope.FILE),
   SPEED("gpx.ask.speed", Scope.FILE),

@@ -38,6 +38,7 @@ class PageBrowserTest extends BrowserTest {
           "/paper",
           "/connectors",
           "/layers",
+          "/points",
           "/stick",
           "/settings",
           "/menu",

@@ -12,10 +12,12 @@ import hotline.formats.AtsMessage;
 import hotline.formats.FiledPlan;
 import hotline.formats.FiledPlan.Level;
 import hotline.formats.FiledPlan.Step;
+import hotline.formats.PlanRemarks;
 import hotline.node.base.Micros;
 import hotline.node.points.PointList;
 import hotline.safetynet.flight.MemberNames;
 import hotline.spreadsheet.ListedSortie;
+import hotline.spreadsheet.NominalBand;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Duration;
@@ -27,14 +29,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
  * Converts one FPL message into a sortie. A name that cannot be resolved refuses the plan until the
- * officer gives its position.
- *
- * <p>The total time of field 16 is the only ground speed that a plan has. What the stays leave of
- * it is therefore shared among the legs, in proportion to the time that each takes in still air.
+ * officer gives its position. What the plan states, but the sortie does not use, is compared with
+ * the sortie.
  */
 final class FlightPlanConverter {
   private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
@@ -48,6 +49,9 @@ final class FlightPlanConverter {
 
   /** A plan without a date that lies further ahead may be one of a flight that is over. */
   private static final Duration UNDATED_LEAD_MAX = Duration.ofHours(12);
+
+  /** The filed speed is that of the cruise, so the climb and the approach add this much time. */
+  private static final double SECONDS_PER_FOOT_OF_CRUISE = 0.03;
 
   /** A resolved point, with the speed, the levels and the stay that apply from there. */
   private record Point(String text, Position position, Step step, List<Level> levels) {
@@ -79,6 +83,10 @@ final class FlightPlanConverter {
 
   /** Completes the draft, or adds its faults. It may also throw {@link BadInput}. */
   void convert() {
+    LocalDate day = message.day() == null ? assumeDay() : message.day();
+    draft.subject =
+        new ListedSortie.Subject(
+            message.departure(), message.destination(), day, message.offBlocks());
     List<Point> points = resolvePoints();
     boolean hasStay = plan.steps().stream().anyMatch(each -> !each.stay().isZero());
     Optional<String> radius = hasStay ? answers.ask(SortieSetting.STAY_RADIUS) : Optional.empty();
@@ -89,19 +97,62 @@ final class FlightPlanConverter {
     if (!draft.faults.isEmpty()) {
       return;
     }
-    ImportedLegs legs = writeLegs(points, radius.map(TypedDistance::mm).orElse(0L));
+    long radiusMm = radius.map(TypedDistance::mm).orElse(0L);
+    ImportedLegs legs = writeLegs(points, radiusMm);
     draft.text = legs.land(elevationOf(plan.steps().getLast()));
-    String taxi = answers.find(SortieSetting.TAXI).orElse(DEFAULT_TAXI);
+    compareRemarks(points, Math.max(radiusMm, TypedDistance.mm(legs.width) / 2));
+    String usualTaxi = answers.find(SortieSetting.TAXI).orElse(DEFAULT_TAXI);
+    String taxi =
+        plan.taxi() == null ? usualTaxi : ImportedLegs.writeSeconds(plan.taxi().toSeconds());
     long taxiUs = taxi.equals(ImportedLegs.writeSeconds(0)) ? 0 : TypedDuration.us(taxi);
-    LocalDate day = message.day() == null ? assumeDay() : message.day();
     draft.takeOff = offBlocksOn(day).plusSeconds(taxiUs / 1_000_000);
-    draft.subject =
-        new ListedSortie.Subject(
-            message.departure(), message.destination(), day, message.offBlocks());
     draft.notes.addFirst(Sentence.of("filed.assumed", taxi, legs.margin, legs.width));
     draft.notes.addAll(places.describeOrigins());
     if (plan.hasAlternates()) {
       draft.notes.add(Sentence.of("filed.alternates"));
+    }
+  }
+
+  /**
+   * Warns about a remark that may contradict the sortie. Its heights must all lie in the band of
+   * one leg, because a block of levels is not declared by flying at each of its limits.
+   */
+  private void compareRemarks(List<Point> points, long reachMm) {
+    PlanRemarks remarks = plan.remarks();
+    if (points.stream()
+        .map(each -> NominalBand.of(bandOf(each.levels())))
+        .noneMatch(band ->
+            remarks.heightsFeet().stream()
+                .allMatch(feet -> band.filter(it -> it.contains(feet)).isPresent()))) {
+      draft.warnings.add(Sentence.of("filed.remark.height"));
+    }
+    if (remarks.distanceMm() > reachMm
+        || remarks.positions().stream()
+            .anyMatch(
+                at -> points.stream().allMatch(it -> it.position().distanceMm(at) > reachMm))) {
+      draft.warnings.add(Sentence.of("filed.remark.place"));
+    }
+    if (remarks.hasOtherTime()) {
+      draft.warnings.add(Sentence.of("filed.remark.time"));
+    }
+  }
+
+  private void compareEstimates(PlanTiming timing, Duration margin) {
+    List<String> unused = new ArrayList<>();
+    List<String> missed = new ArrayList<>();
+    for (FiledPlan.Estimate each : plan.estimates()) {
+      OptionalDouble miss = timing.missOf(each);
+      if (miss.isEmpty()) {
+        unused.add(each.name());
+      } else if (miss.getAsDouble() > (double) Math.max(60, margin.toSeconds())) {
+        missed.add(each.name());
+      }
+    }
+    if (!missed.isEmpty()) {
+      draft.warnings.add(Sentence.of("filed.estimates-differ", missed));
+    }
+    if (!unused.isEmpty()) {
+      draft.notes.add(Sentence.of("filed.estimates-unused", unused));
     }
   }
 
@@ -151,16 +202,20 @@ final class FlightPlanConverter {
   }
 
   private List<Level> levelsOf(Step step) {
-    if (!step.cruise().levels().isEmpty()) {
-      return step.cruise().levels();
+    List<Level> filed = step.cruise().levels();
+    if (!filed.isEmpty() && !step.cruise().isOpenClimb()) {
+      return filed;
     }
-    Optional<String> answer = answers.ask(SortieSetting.VFR_LEVELS);
+    Optional<String> answer =
+        answers.ask(filed.isEmpty() ? SortieSetting.VFR_LEVELS : SortieSetting.CLIMB_TOP);
     if (answer.isEmpty()) {
-      draft.refuse("filed.needs-levels");
+      draft.refuse(filed.isEmpty() ? "filed.needs-levels" : "filed.needs-climb-top");
     }
-    return answer.stream()
-        .flatMap(each -> SortieText.limitsOf(each).stream())
-        .map(each -> new Level(each, input.height(each).value()))
+    return Stream.concat(
+            filed.stream(),
+            answer.stream()
+                .flatMap(each -> SortieText.limitsOf(each).stream())
+                .map(each -> new Level(each, input.height(each).value())))
         .toList();
   }
 
@@ -169,23 +224,22 @@ final class FlightPlanConverter {
   }
 
   private ImportedLegs writeLegs(List<Point> points, long radiusMm) {
-    double stillAirSeconds = 0;
-    long flightSeconds = plan.duration().toSeconds();
-    for (int i = 0; i + 1 < points.size(); i++) {
-      Point from = points.get(i);
-      flightSeconds -= from.staySeconds();
-      if (from.staySeconds() == 0) {
-        stillAirSeconds += secondsFor(distanceMm(from, points.get(i + 1)), from);
-      }
-    }
-    checkDuration(stillAirSeconds, flightSeconds);
+    List<PlanTiming.Waypoint> route = toWaypoints(points);
+    double stillAirSeconds = route.stream().mapToDouble(PlanTiming.Waypoint::stillAirSeconds).sum();
+    long flightSeconds =
+        plan.duration().toSeconds()
+            - route.stream().mapToLong(PlanTiming.Waypoint::staySeconds).sum();
+    long uncertainSeconds = checkDuration(points, stillAirSeconds, flightSeconds);
+    var timing = new PlanTiming(route, plan.duration(), plan.estimates());
     var legs =
         new ImportedLegs(
             answers,
             points.getFirst().text(),
             elevationOf(plan.steps().getFirst()),
             Math.max(0, flightSeconds),
+            uncertainSeconds,
             0);
+    compareEstimates(timing, legs.marginDuration());
     // A flight that only stays at its aerodrome does so for all of its time.
     long spareSeconds = stillAirSeconds == 0 ? Math.max(0, flightSeconds) : 0;
     Point at = points.getFirst();
@@ -200,7 +254,8 @@ final class FlightPlanConverter {
         spareSeconds = 0;
         arriving = from.levels();
       } else if (distanceMm(at, to) > 0) {
-        double knots = from.step().cruise().knots() * stillAirSeconds / (double) flightSeconds;
+        double pace = timing.legSeconds(i) / route.get(i).stillAirSeconds();
+        double knots = from.step().cruise().knots() / (pace > 0 ? pace : 1);
         legs.flyTo(to.text(), bandOf(from.levels()), knots);
         arriving = from.levels();
       }
@@ -209,8 +264,28 @@ final class FlightPlanConverter {
     return legs;
   }
 
-  /** Refuses or questions a total time that does not fit the route, which may lack a part. */
-  private void checkDuration(double stillAirSeconds, long flightSeconds) {
+  private static List<PlanTiming.Waypoint> toWaypoints(List<Point> points) {
+    List<PlanTiming.Waypoint> route = new ArrayList<>();
+    for (int i = 0; i < points.size(); i++) {
+      Point from = points.get(i);
+      long mm =
+          from.staySeconds() > 0
+              ? 0
+              : distanceMm(from, points.get(Math.min(i + 1, points.size() - 1)));
+      route.add(
+          new PlanTiming.Waypoint(
+              from.step().name(), from.position(), secondsFor(mm, from), from.staySeconds()));
+    }
+    return route;
+  }
+
+  /**
+   * Refuses or questions a total time that does not fit the route, which may lack a part.
+   *
+   * @return what to add to the margin, because the plan does not say at which end of the flight the
+   *     time for the climb and the approach is spent
+   */
+  private long checkDuration(List<Point> points, double stillAirSeconds, long flightSeconds) {
     boolean hasStay = flightSeconds < plan.duration().toSeconds();
     if (stillAirSeconds == 0 && !hasStay) {
       throw new BadInput("filed.no-route");
@@ -218,14 +293,23 @@ final class FlightPlanConverter {
     if (stillAirSeconds > 0 && flightSeconds <= 0) {
       throw new BadInput("filed.too-short");
     }
-    double difference = Math.abs((double) flightSeconds - stillAirSeconds);
-    if (stillAirSeconds > 0 && difference > Math.max(600, stillAirSeconds / 4)) {
+    double extraSeconds = stillAirSeconds == 0 ? 0 : (double) flightSeconds - stillAirSeconds;
+    double windSeconds = Math.max(600, stillAirSeconds / 4);
+    long highestFeet =
+        points.stream()
+            .flatMap(each -> each.levels().stream())
+            .mapToLong(Level::feet)
+            .max()
+            .orElse(0);
+    double climbSeconds = SECONDS_PER_FOOT_OF_CRUISE * (double) Math.max(0, highestFeet);
+    if (extraSeconds < -windSeconds || extraSeconds > windSeconds + climbSeconds) {
       draft.warnings.add(
           Sentence.of(
               "filed.duration-differs",
               Duration.ofMinutes(Math.round(stillAirSeconds / 60)),
               Duration.ofSeconds(flightSeconds)));
     }
+    return Math.round(Math.clamp(extraSeconds - windSeconds, 0, climbSeconds) / 2);
   }
 
   /** Writes a stay as one circle, which contains the given radius around both of its points. */

@@ -6,10 +6,13 @@ import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedSpeed;
 import hotline.api.input.SortieSetting;
+import hotline.atlas.WorldGazetteer;
 import hotline.formats.GpxPath;
+import hotline.formats.GpxTimes;
 import hotline.formats.SimplifiedTrack;
 import hotline.node.base.Micros;
 import hotline.spreadsheet.ListedSortie;
+import hotline.spreadsheet.NominalBand;
 import hotline.text.Sentence;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,16 +24,21 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
 
 /**
  * Converts one GPX path into a sortie. The times of a track give its speeds and, unless they have
- * passed, its take-off. Elevations give the levels only if the officer says so.
+ * passed, its take-off. Elevations give the levels only if the officer says so. Whatever the file
+ * states, but the sortie does not use, is compared with the sortie.
  */
 final class GpxConverter {
   private static final double FEET_PER_METRE = 1 / 0.3048;
 
   /** Covers the error of a satellite height, which some devices give above the ellipsoid. */
   private static final long ELEVATION_MARGIN_FEET = 200;
+
+  /** The lowest airport within this distance shows that the ground is not at sea level. */
+  private static final double SURROUNDINGS_NM = 20;
 
   private final GpxPath path;
   private final SortieAnswers answers;
@@ -47,10 +55,13 @@ final class GpxConverter {
   /** Completes the draft, or adds its faults. */
   void convert() {
     draft.label = answers.find(SortieSetting.CALL_SIGN).orElse("");
-    boolean isTimed = path.isTimed();
+    Optional<GpxPath> timed = GpxTimes.fromTakeOff(path);
+    boolean isTimed = timed.isPresent() && path.element().equals("trk");
     Optional<Instant> planned =
-        Optional.ofNullable(path.points().getFirst().time())
-            .filter(time -> isTimed && time.isAfter(Micros.toInstant(input.nowUs())));
+        timed
+            .filter(_ -> isTimed)
+            .map(each -> requireNonNull(each.points().getFirst().time()))
+            .filter(time -> time.isAfter(Micros.toInstant(input.nowUs())));
     Optional<Instant> takeOff =
         answer(SortieSetting.TAKE_OFF, planned.isEmpty()).map(Instant::parse).or(() -> planned);
     Optional<Double> knots = answer(SortieSetting.SPEED, !isTimed).map(TypedSpeed::parseKnots);
@@ -66,8 +77,14 @@ final class GpxConverter {
     SimplifiedTrack track =
         knots
             .map(speed -> SimplifiedTrack.atSpeed(path, speed))
-            .orElseGet(() -> SimplifiedTrack.atRecordedTimes(path));
-    writeLegs(track, levels.get());
+            .orElseGet(() -> SimplifiedTrack.atRecordedTimes(timed.orElseThrow()));
+    Duration margin = writeLegs(track, levels.get());
+    compareLevels(track, levels.get());
+    if (timed.isEmpty() && GpxTimes.hasTimes(path)) {
+      (path.element().equals("trk") ? draft.warnings : draft.notes)
+          .add(Sentence.of("gpx.times-unused"));
+    }
+    timed.ifPresent(each -> compareTimes(each, takeOff.get(), knots, margin));
     draft.takeOff = takeOff.get().truncatedTo(ChronoUnit.SECONDS);
     LocalDateTime start = LocalDateTime.ofInstant(draft.takeOff, ZoneOffset.UTC);
     draft.subject =
@@ -88,7 +105,71 @@ final class GpxConverter {
     return isNeeded ? answers.ask(setting) : answers.find(setting);
   }
 
-  private void writeLegs(SimplifiedTrack track, String levels) {
+  private void compareTimes(
+      GpxPath timed, Instant takeOff, Optional<Double> knots, Duration margin) {
+    Instant stated = requireNonNull(timed.points().getFirst().time());
+    Duration difference = knots.map(it -> GpxTimes.differenceAt(it, timed)).orElse(Duration.ZERO);
+    if (stated.isAfter(Micros.toInstant(input.nowUs()))) {
+      difference = difference.plus(Duration.between(stated, takeOff).abs());
+    }
+    if (difference.compareTo(margin.plusMinutes(1)) >= 0) {
+      draft.warnings.add(
+          Sentence.of("gpx.times-differ", difference.truncatedTo(ChronoUnit.MINUTES)));
+    }
+    if (timed.points().size() < path.points().size()) {
+      draft.notes.add(Sentence.of("gpx.ground-time"));
+    }
+  }
+
+  private void compareLevels(SimplifiedTrack track, String levels) {
+    boolean usesElevations = levels.equals(SortieAnswers.FILE_LEVELS);
+    List<NominalBand> bands =
+        track.legs().stream()
+            .flatMap(leg -> NominalBand.of(usesElevations ? bandOf(leg.points()) : levels).stream())
+            .toList();
+    if (bands.isEmpty()) {
+      return; // Heights above the ground cannot be compared.
+    }
+    DoublePredicate isAbove = feet -> bands.stream().allMatch(band -> band.isBelow(feet));
+    boolean hasOtherLevel =
+        path.levels().stream()
+            .anyMatch(level ->
+                level.isRemark()
+                    ? isAbove.test(level.feet().getFirst())
+                    : level.feet().stream()
+                        .noneMatch(feet -> bands.stream().anyMatch(it -> it.contains(feet))));
+    // An elevation is that of the aircraft, or of the ground below it.
+    if (hasOtherLevel
+        || (path.hasElevations()
+            && path.points().stream().mapToDouble(GpxConverter::feetOf).anyMatch(isAbove))) {
+      draft.warnings.add(Sentence.of("gpx.other-level"));
+    }
+    if (usesElevations && beginsBelowItsBase()) {
+      draft.warnings.add(Sentence.of("gpx.relative-elevations"));
+    }
+  }
+
+  /**
+   * Returns whether the elevations seem to be measured from the take-off, as those of drones are.
+   */
+  private boolean beginsBelowItsBase() {
+    GpxPath.Point first = path.points().getFirst();
+    double startFeet = feetOf(first);
+    return answers
+        .find(SortieSetting.ELEVATION, ImportedLegs.nameOf(first.position()))
+        .flatMap(NominalBand::of)
+        .map(NominalBand::floorFeet)
+        .or(() ->
+            WorldGazetteer.airportElevationFtNear(first.position(), SURROUNDINGS_NM).stream()
+                .filter(_ -> Math.abs(startFeet) < ELEVATION_MARGIN_FEET)
+                .mapToObj(feet -> (double) feet)
+                .findFirst())
+        .filter(baseFeet -> baseFeet > startFeet + 2 * ELEVATION_MARGIN_FEET)
+        .isPresent();
+  }
+
+  /** Writes the text of the sortie, and returns its margin. */
+  private Duration writeLegs(SimplifiedTrack track, String levels) {
     boolean usesElevations = levels.equals(SortieAnswers.FILE_LEVELS);
     var legs =
         new ImportedLegs(
@@ -96,6 +177,7 @@ final class GpxConverter {
             ImportedLegs.write(track.origin()),
             elevationOf(path.points().getFirst(), usesElevations),
             Math.round(track.legs().stream().mapToDouble(SimplifiedTrack.Leg::seconds).sum()),
+            0,
             track.deviationMm());
     for (SimplifiedTrack.Leg leg : track.legs()) {
       String level = usesElevations ? bandOf(leg.points()) : levels;
@@ -115,6 +197,7 @@ final class GpxConverter {
               track.legs().size(),
               ImportedLegs.writeMm(track.deviationMm())));
     }
+    return legs.marginDuration();
   }
 
   private String elevationOf(GpxPath.Point base, boolean usesElevations) {

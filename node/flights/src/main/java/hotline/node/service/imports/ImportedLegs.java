@@ -2,12 +2,14 @@ package hotline.node.service.imports;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
+import hotline.airspace.typed.TypedDuration;
 import hotline.api.input.SortieSetting;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -38,11 +40,20 @@ final class ImportedLegs {
    * Begins with a take-off.
    *
    * @param elevation the elevation of the place, or the empty string
+   * @param uncertainSeconds what to add to the default margin
    * @param deviationMm how far the legs themselves may be from the route in the file
    */
   ImportedLegs(
-      SortieAnswers answers, String place, String elevation, long flightSeconds, long deviationMm) {
-    long marginMinutes = TAKE_OFF_MARGIN_MINUTES + Math.ceilDiv(flightSeconds, 600);
+      SortieAnswers answers,
+      String place,
+      String elevation,
+      long flightSeconds,
+      long uncertainSeconds,
+      long deviationMm) {
+    long marginMinutes =
+        TAKE_OFF_MARGIN_MINUTES
+            + Math.ceilDiv(flightSeconds, 600)
+            + Math.ceilDiv(uncertainSeconds, 60);
     margin =
         answers
             .find(SortieSetting.MARGIN)
@@ -57,6 +68,12 @@ final class ImportedLegs {
     }
     answers.find(SortieSetting.RATE).ifPresent(rate -> options.put(Item.RATE, rate));
     rows.add(new Row(place, Map.of(Item.TAKE_OFF, elevation)));
+  }
+
+  Duration marginDuration() {
+    return margin.equals(writeSeconds(0))
+        ? Duration.ZERO
+        : Duration.ofSeconds(TypedDuration.us(margin) / 1_000_000);
   }
 
   void flyTo(String place, String level, double knots) {

@@ -12,6 +12,7 @@ import hotline.formats.RouteFile;
 import hotline.node.points.PointList;
 import hotline.spreadsheet.ListedSortie;
 import hotline.spreadsheet.ListedSortie.Action;
+import hotline.spreadsheet.NominalBand;
 import hotline.spreadsheet.SortieReview.SortieList;
 import hotline.spreadsheet.SpreadsheetReview;
 import hotline.text.BadInput;
@@ -63,6 +64,7 @@ final class RouteFileConverter {
   private void addMessage(AtsMessage message) {
     var draft = new SortieDraft();
     draft.label = message.callSign();
+    draft.concerns = message.concerns();
     Optional.ofNullable(message.error()).ifPresent(draft.faults::add);
     if (message.plan() != null) {
       var converter = new FlightPlanConverter(message, answers, points, line.input(), draft);
@@ -126,6 +128,7 @@ final class RouteFileConverter {
                     List.of(draft.text), null, null, null, draft.takeOff.toString(), null, null));
     var origin = new Position(sortie.routeLatLng().get(0), sortie.routeLatLng().get(1));
     line.distanceWarning().apply(new Circle(origin, 1)).ifPresent(draft.notes::add);
+    draft.warnings.addAll(NominalBand.checkBases(sortie, line.input()));
     return sortie;
   }
 
@@ -138,6 +141,13 @@ final class RouteFileConverter {
     String cell = type + " " + (items.size() + 1);
     items.add(
         new ListedSortie(
-            lineNumber, cell, action, draft.label, draft.subject, plan, List.copyOf(draft.faults)));
+            lineNumber,
+            cell,
+            action,
+            draft.label,
+            draft.subject,
+            plan,
+            List.copyOf(draft.faults),
+            draft.concerns));
   }
 }

@@ -153,7 +153,7 @@ final class SortieAnswers {
                       .toList());
       case FORMATION -> String.join(", ", MemberNames.parse(List.of(value)));
       case LEVELS -> value.equalsIgnoreCase(FILE_LEVELS) ? FILE_LEVELS : checkLevels(value, input);
-      case VFR_LEVELS -> checkLevels(value, input);
+      case VFR_LEVELS, CLIMB_TOP -> checkLevels(value, input);
       case TAXI, MARGIN -> {
         long us = value.matches("0(?: ?min)?") ? 0 : TypedDuration.us(value);
         if (us > TimeUnit.HOURS.toMicros(1)) {

@@ -5,6 +5,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ final class SortieDraft {
   final List<Sentence> faults = new ArrayList<>();
   final List<Sentence> warnings = new ArrayList<>();
   final List<Sentence> notes = new ArrayList<>();
+  Set<String> concerns = Set.of();
   String label = "";
   String text = "";
   Instant takeOff = Instant.EPOCH;
