@@ -197,6 +197,19 @@ class TrackEvidenceTest {
   }
 
   @Test
+  void hemisphereColumnsSelectVersion4AndVersion3KeepsItsText() throws Exception {
+    String table = "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
+    seal(write(table), "track", "Log");
+    Export chosen = export("");
+    assertThat(chosen.text("BUNDLE")).startsWith("hotline/4 ");
+    assertThat(chosen.warning()).contains("0.10.0 or later");
+    assertThat(pageOf(north)).contains("bundle-release");
+    assertThat(chosen.text("derived/tracks.geojson")).contains("[[-58.300000000,-34.050000000]");
+    assertThat(export("--bundle-version 3").text("derived/tracks.geojson"))
+        .contains("[[58.300000000,34.050000000]");
+  }
+
+  @Test
   void senderAndReceiverSeeTheSameReason() throws IOException {
     Path file = write(WITH_LON.replace("lon", "x"));
     String reason = "lacks these columns";

@@ -356,7 +356,7 @@ public final class IncidentCommand extends JointEvidenceCommands {
               names = "--bundle-version",
               paramLabel = "N",
               description =
-                  "The bundle format: 1, 2 or 3 (default: the oldest that shows the incident"
+                  "The bundle format: 1 to 4 (default: the oldest that shows the incident"
                       + " correctly).")
           @Nullable Integer version,
       @Option(

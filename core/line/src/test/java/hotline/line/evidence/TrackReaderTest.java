@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the reading of tracks. Which positions a file yields is part of version 3 of the bundle
+ * Tests the reading of tracks. Which positions a file yields is part of versions 3 and 4 of the bundle
  * format, so a case here may change only together with a new version.
  */
 class TrackReaderTest {
@@ -49,6 +49,50 @@ class TrackReaderTest {
 
   private static EvidenceTrack read(String text) {
     return TrackReader.read(text.getBytes(UTF_8));
+  }
+
+  private static List<Position> positionsInVersion3(String text) {
+    return TrackReader.readForBundleVersion3(text.getBytes(UTF_8)).points().stream()
+        .map(Point::position)
+        .toList();
+  }
+
+  @Test
+  void hemispheresAndMissingFixesAreReadButVersion3StaysAsReleased() {
+    String table =
+        """
+        time,lat,N/S,lon,E/W
+        2026-11-22T14:01:50Z,0,N,0,E
+        2026-11-22T14:02:00Z,34.05,S,58.30,W
+        2026-11-22T14:02:10Z,34.05,S,58.31,W
+        2026-11-22T14:02:20Z,-34.05,N,58.32,W
+        """;
+    assertThat(read(table).points())
+        .extracting(Point::position)
+        .containsExactly(Position.ofDegrees(-34.05, -58.3), Position.ofDegrees(-34.05, -58.31));
+    assertThat(read(table).omitted()).isEqualTo(2);
+    assertThat(positionsInVersion3(table))
+        .startsWith(new Position(0, 0), Position.ofDegrees(34.05, 58.3));
+  }
+
+  @Test
+  void twoAircraftAreNeverJoinedWhateverTheirNames() {
+    String first = GPX.substring(GPX.indexOf("<trk>"), GPX.indexOf("</gpx>"));
+    String both = GPX.replace(first, first + first.replace("47.05", "47.06").replace("RLF21", "RLF22"));
+    StringBuilder rows = new StringBuilder("time,lat,lon\n");
+    for (int i = 0; i < 10; i++) {
+      rows.append("2026-11-22T14:02:0%dZ,%s,8.3\n".formatted(i, i % 2 == 0 ? "47.05" : "47.15"));
+    }
+    for (String text :
+        List.of(
+            both.replaceAll("RLF2(\\d)", "RLF2$1 (lead)"),
+            both.replaceAll("<name>RLF2\\d</name>", ""),
+            rows.toString())) {
+      assertNotDrawn(text, "several aircraft");
+      assertThat(positionsInVersion3(text)).hasSizeGreaterThan(3);
+    }
+    String continued = first.replace("14:02:", "14:03:");
+    assertThat(read(GPX.replace(first, first + continued)).points()).hasSize(4);
   }
 
   private static void assertSamplePositions(EvidenceTrack track) {

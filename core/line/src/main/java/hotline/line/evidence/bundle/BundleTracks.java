@@ -1,5 +1,6 @@
 package hotline.line.evidence.bundle;
 
+import java.util.Comparator;
 import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.CheckedBundle.EvidenceFile;
 import hotline.line.evidence.track.EvidenceTrack;
@@ -34,7 +35,7 @@ final class BundleTracks {
       if (bundle.index().version().compareTo(BundleVersion.THREE) < 0) {
         points = pointsBeforeVersion3(file.content(), file.evidence().sort());
       } else {
-        EvidenceTrack track = read(file.content());
+        EvidenceTrack track = read(file.content(), bundle.index().version());
         points = pointsOf(track);
         properties += ",\"omitted\":" + track.omitted();
       }
@@ -45,14 +46,23 @@ final class BundleTracks {
     json.end();
   }
 
-  /** Returns whether versions 1 and 2 would omit a track, or draw one that is not in its file. */
-  static boolean needVersion3(CheckedBundle bundle) {
+  /** Returns the oldest version that neither omits a track nor draws one that is not in its file. */
+  static BundleVersion oldestVersionFor(CheckedBundle bundle) {
     return bundle.sealed().stream()
-        .anyMatch(each -> needsVersion3(each.content(), each.evidence().sort()));
+        .map(each -> oldestVersionFor(each.content(), each.evidence().sort()))
+        .max(Comparator.naturalOrder())
+        .orElse(BundleVersion.ONE);
   }
 
-  static boolean needsVersion3(BundlePart file, IncidentBody.Sort sort) {
-    EvidenceTrack track = read(file);
+  static BundleVersion oldestVersionFor(BundlePart file, IncidentBody.Sort sort) {
+    EvidenceTrack track = read(file, BundleVersion.FOUR);
+    if (!pointsOf(track).equals(pointsOf(read(file, BundleVersion.THREE)))) {
+      return BundleVersion.FOUR;
+    }
+    return needsVersion3(track, file, sort) ? BundleVersion.THREE : BundleVersion.ONE;
+  }
+
+  private static boolean needsVersion3(EvidenceTrack track, BundlePart file, IncidentBody.Sort sort) {
     List<String> current = pointsOf(track);
     List<String> older = pointsBeforeVersion3(file, sort);
     if (current.isEmpty()) {
@@ -91,12 +101,14 @@ final class BundleTracks {
     return track.points().stream().map(each -> GeoJson.formatPoint(each.position())).toList();
   }
 
-  private static EvidenceTrack read(BundlePart file) {
+  private static EvidenceTrack read(BundlePart file, BundleVersion version) {
     if (file.length() > TrackReader.FILE_BYTES_MAX) {
       return TrackReader.TOO_LARGE;
     }
     ByteBuffer bytes = ByteBuffer.allocate((int) file.length());
     file.source().emit(bytes::put);
-    return TrackReader.read(bytes.array());
+    return version == BundleVersion.THREE
+        ? TrackReader.readForBundleVersion3(bytes.array())
+        : TrackReader.read(bytes.array());
   }
 }

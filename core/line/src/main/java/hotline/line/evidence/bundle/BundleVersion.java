@@ -22,10 +22,13 @@ public enum BundleVersion {
   TWO(2, "0.3.0"),
 
   /**
-   * This version has the reports of version 2, and reads tracks as the page of an incident does.
-   * The earlier versions ignore a table's headings.
+   * This version has the reports of version 2, and finds the columns of a track by their headings,
+   * which the earlier versions ignore.
    */
-  THREE(3, "0.9.0");
+  THREE(3, "0.9.0"),
+
+  /** This version has the reports of version 2, and reads tracks as the page of an incident does. */
+  FOUR(4, "0.10.0");
 
   private final int number;
   private final @Nullable String requiredRelease;

@@ -81,9 +81,9 @@ public final class BundleWriter {
   /** A complete bundle: its version, and all its files by name. */
   public record Finished(BundleVersion version, SortedMap<String, BundlePart> files) {}
 
-  /** Returns whether an evidence file makes {@link #finish} select version 3. */
-  public static boolean needsVersion3(BundlePart file, IncidentBody.Sort sort) {
-    return BundleTracks.needsVersion3(file, sort);
+  /** Returns the oldest version that {@link #finish} selects for a bundle with this evidence. */
+  public static BundleVersion oldestVersionFor(BundlePart file, IncidentBody.Sort sort) {
+    return BundleTracks.oldestVersionFor(file, sort);
   }
 
   /**
@@ -102,8 +102,9 @@ public final class BundleWriter {
     } catch (InvalidBundleException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    if (version == null && BundleTracks.needVersion3(bundle)) {
-      return finish(BundleVersion.THREE);
+    BundleVersion forTracks = version == null ? BundleTracks.oldestVersionFor(bundle) : selected;
+    if (forTracks != selected) {
+      return finish(forTracks);
     }
     DerivedFiles derived = new DerivedFiles(bundle);
     SortedMap<String, BundlePart> all = new TreeMap<>(parts);

@@ -19,7 +19,7 @@ import javax.xml.stream.XMLStreamReader;
 final class GpxTrack {
   private static final Pattern ROOT = Pattern.compile("<(?:\\w{1,20}:)?gpx[\\s>]");
 
-  private final TrackBuilder track = new TrackBuilder();
+  private final TrackBuilder track;
   private final Deque<String> openElements = new ArrayDeque<>();
   private String name = "";
   private String lat = "";
@@ -27,15 +27,17 @@ final class GpxTrack {
   private String time = "";
   private int line;
 
-  private GpxTrack() {}
+  private GpxTrack(boolean isVersion3) {
+    track = new TrackBuilder(isVersion3);
+  }
 
   static boolean isGpx(String text) {
     return text.stripLeading().startsWith("<") && ROOT.matcher(text).find();
   }
 
   /** Returns the track, or throws {@link BadInput}. */
-  static EvidenceTrack read(String text) {
-    var gpx = new GpxTrack();
+  static EvidenceTrack read(String text, boolean isVersion3) {
+    var gpx = new GpxTrack(isVersion3);
     XmlFiles.parse(text.stripLeading(), gpx::readElements);
     if (gpx.line == 0) {
       throw new BadInput("track-file.gpx-without-track");
@@ -62,7 +64,9 @@ final class GpxTrack {
       time = xml.getElementText().strip();
     } else {
       openElements.push(element);
-      if (element.equals("trkpt")) {
+      if (element.equals("trk")) {
+        track.beginRecording();
+      } else if (element.equals("trkpt")) {
         lat = Objects.toString(xml.getAttributeValue(null, "lat"), "").strip();
         lng = Objects.toString(xml.getAttributeValue(null, "lon"), "").strip();
         time = "";
@@ -76,7 +80,7 @@ final class GpxTrack {
     try {
       point =
           new Point(
-              TrackTimes.parse(time), TrackBuilder.toPosition(degrees(lat), degrees(lng)), null);
+              TrackTimes.parse(time), track.requireFix(TrackBuilder.toPosition(degrees(lat), degrees(lng))), null);
     } catch (BadInput e) {
       track.omit(line, e);
       return;

@@ -1,5 +1,7 @@
 package hotline.line.evidence.track;
 
+import java.util.stream.IntStream;
+import java.util.LongSummaryStatistics;
 import hotline.airspace.Position;
 import hotline.line.evidence.track.EvidenceTrack.Form;
 import hotline.line.evidence.track.EvidenceTrack.Point;
@@ -21,7 +23,13 @@ final class TrackBuilder {
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w/. -]{1,12}");
   private static final Pattern LEGIBLE_NAME = Pattern.compile("[\\p{L}\\p{N}_/.: -]+");
+  private static final Pattern DESCRIBED_NAME = Pattern.compile("[\\p{L}\\p{N}_/.: ()\\[\\]+'’,-]+");
   private static final int QUOTED_LENGTH_MAX = 40;
+
+  /** No aircraft is faster, even with the scatter of {@link #JUMP_MIN_MM}. */
+  private static final long SPEED_MAX_MM_PER_MS = 1_500;
+
+  private static final long JUMP_MIN_MM = 1_000_000;
 
   /** Thrown if the rows of a file name different aircraft. */
   static final class SeveralAircraftException extends BadInput {
@@ -30,6 +38,10 @@ final class TrackBuilder {
     private SeveralAircraftException(String first, String second) {
       super("track-file.several-aircraft", quote(first), quote(second));
     }
+
+    private SeveralAircraftException() {
+      super("track-file.interleaved");
+    }
   }
 
   private final List<Point> points = new ArrayList<>();
@@ -37,6 +49,31 @@ final class TrackBuilder {
   private String aircraft = "";
   private int omitted;
   private @Nullable Sentence firstFault;
+
+  /** The index of the first point of each recording, if the file has several. */
+  private final List<Integer> recordingStarts = new ArrayList<>();
+
+  /** See {@link TrackReader#readForBundleVersion3}. */
+  private final boolean isVersion3;
+
+  TrackBuilder(boolean isVersion3) {
+    this.isVersion3 = isVersion3;
+  }
+
+  /** Refuses the position that a receiver writes while it has no fix. */
+  Position requireFix(Position position) {
+    if (!isVersion3 && position.latNanodegrees() == 0 && position.lngNanodegrees() == 0) {
+      throw new BadInput("track-file.no-position");
+    }
+    return position;
+  }
+
+  /** Marks the beginning of a further recording, such as a track of a GPX file. */
+  void beginRecording() {
+    if (points.size() > (recordingStarts.isEmpty() ? 0 : recordingStarts.getLast())) {
+      recordingStarts.add(points.size());
+    }
+  }
 
   /** Returns a position in degrees, or throws {@link BadInput} if there is no such place. */
   static Position toPosition(double lat, double lng) {
@@ -65,7 +102,7 @@ final class TrackBuilder {
     aircraft = requireSame(aircraft, pointAircraft);
     // A garbled call sign is no sign of a second aircraft.
     if ((callSign.isEmpty() || aircraft.isEmpty())
-        && LEGIBLE_NAME.matcher(pointCallSign).matches()) {
+        && (isVersion3 ? LEGIBLE_NAME : DESCRIBED_NAME).matcher(pointCallSign).matches()) {
       callSign = requireSame(callSign, pointCallSign);
     }
     points.add(point);
@@ -97,7 +134,11 @@ final class TrackBuilder {
     if (points.size() < 2) {
       throw new BadInput(firstFault == null ? Sentence.of("track-file.too-short") : firstFault);
     }
+    boolean hasSimultaneousRecordings = hasSimultaneousRecordings();
     points.sort(Comparator.comparing(Point::at));
+    if (!isVersion3 && (hasSimultaneousRecordings || zigzags())) {
+      throw new SeveralAircraftException();
+    }
     return new EvidenceTrack(
         plainOrEmpty(callSign),
         plainOrEmpty(aircraft),
@@ -105,6 +146,31 @@ final class TrackBuilder {
         omitted,
         firstFault == null ? null : Sentence.of("track-file.omitted", omitted, firstFault),
         Form.TRACK);
+  }
+
+  private boolean hasSimultaneousRecordings() {
+    List<LongSummaryStatistics> periods = new ArrayList<>();
+    for (int i = 0; i <= recordingStarts.size(); i++) {
+      int from = i == 0 ? 0 : recordingStarts.get(i - 1);
+      int to = i == recordingStarts.size() ? points.size() : recordingStarts.get(i);
+      periods.add(
+          points.subList(from, to).stream().mapToLong(it -> it.at().toEpochMilli()).summaryStatistics());
+    }
+    periods.sort(Comparator.comparingLong(LongSummaryStatistics::getMin));
+    return IntStream.range(1, periods.size())
+        .anyMatch(i -> periods.get(i).getMin() < periods.get(i - 1).getMax());
+  }
+
+  /** Returns whether more steps are impossible than a few false positions would explain. */
+  private boolean zigzags() {
+    long jumps =
+        IntStream.range(1, points.size()).filter(i -> isJump(points.get(i - 1), points.get(i))).count();
+    return jumps > Math.max(2, points.size() / 4);
+  }
+
+  private static boolean isJump(Point from, Point to) {
+    long ms = to.at().toEpochMilli() - from.at().toEpochMilli();
+    return from.position().distanceMm(to.position()) > JUMP_MIN_MM + SPEED_MAX_MM_PER_MS * ms;
   }
 
   private static String plainOrEmpty(String name) {

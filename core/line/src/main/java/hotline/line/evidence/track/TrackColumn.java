@@ -11,6 +11,9 @@ enum TrackColumn {
   DATE("(utc)?(date|дата|tarih|التاريخ)(utc)?"),
   LATITUDE("(gps)?(lat|latitude|широта|enlem|خطالعرض)(deg|degrees|dd|wgs84)?"),
   LONGITUDE("(gps)?(lng|lon|long|longitude|долгота|boylam|خطالطول)(deg|degrees|dd|wgs84)?"),
+  NORTH_SOUTH("ns(indicator)?|northsouth|(lat|latitude)(ns|dir|direction|hem|hemi|hemisphere|ref)"),
+  EAST_WEST(
+      "ew(indicator)?|eastwest|(lng|lon|long|longitude)(ew|dir|direction|hem|hemi|hemisphere|ref)"),
   /** The latitude and the longitude in one cell. */
   POSITION("position|latlon|latlng"),
   /** Other heights are not read, because their reference is unknown or different. */

@@ -23,6 +23,18 @@ public final class TrackReader {
   private TrackReader() {}
 
   public static EvidenceTrack read(byte[] file) {
+    return read(file, false);
+  }
+
+  /**
+   * Reads a file as version 3 of the bundle format does. That version ignores columns for the
+   * hemispheres, draws points at 0 N 0 E, and tells aircraft apart only by plain names.
+   */
+  public static EvidenceTrack readForBundleVersion3(byte[] file) {
+    return read(file, true);
+  }
+
+  private static EvidenceTrack read(byte[] file, boolean isVersion3) {
     if (file.length > FILE_BYTES_MAX) {
       return TOO_LARGE;
     }
@@ -34,7 +46,7 @@ public final class TrackReader {
     }
     try {
       Optional<EvidenceTrack> track =
-          GpxTrack.isGpx(text) ? Optional.of(GpxTrack.read(text)) : TrackTable.read(text);
+          GpxTrack.isGpx(text) ? Optional.of(GpxTrack.read(text, isVersion3)) : TrackTable.read(text, isVersion3);
       return track.orElse(UNKNOWN_FORMAT);
     } catch (TrackBuilder.SeveralAircraftException e) {
       return EvidenceTrack.unreadable(e.sentence(), Form.SEVERAL_TRACKS);

@@ -3,6 +3,8 @@ package hotline.line.evidence.track;
 import static hotline.line.evidence.track.TrackColumn.AIRCRAFT;
 import static hotline.line.evidence.track.TrackColumn.CALL_SIGN;
 import static hotline.line.evidence.track.TrackColumn.DATE;
+import static hotline.line.evidence.track.TrackColumn.EAST_WEST;
+import static hotline.line.evidence.track.TrackColumn.NORTH_SOUTH;
 import static hotline.line.evidence.track.TrackColumn.FLIGHT_LEVEL;
 import static hotline.line.evidence.track.TrackColumn.LATITUDE;
 import static hotline.line.evidence.track.TrackColumn.LONGITUDE;
@@ -43,8 +45,10 @@ final class TrackTable {
 
   private final Map<TrackColumn, Column> columns = new EnumMap<>(TrackColumn.class);
   private final CsvReader rows;
+  private final TrackBuilder track;
 
-  private TrackTable(String text, Map<TrackColumn, List<String>> headings) {
+  private TrackTable(String text, Map<TrackColumn, List<String>> headings, boolean isVersion3) {
+    track = new TrackBuilder(isVersion3);
     Map<Column, String> units = new HashMap<>();
     headings.forEach((role, names) -> {
       // Of several times, the one in UTC is read. Nothing decides between two latitudes.
@@ -68,18 +72,18 @@ final class TrackTable {
    *
    * @throws BadInput if the table cannot be drawn
    */
-  static Optional<EvidenceTrack> read(String text) {
+  static Optional<EvidenceTrack> read(String text, boolean isVersion3) {
     Map<TrackColumn, List<String>> headings =
         text.lines()
             .limit(HEADER_LINES_MAX)
-            .map(TrackTable::findHeadings)
+            .map(line -> findHeadings(line, isVersion3))
             .max(Comparator.comparingInt(Map::size))
             .orElse(Map.of());
     boolean hasLatitude = headings.containsKey(LATITUDE);
     boolean hasLongitude = headings.containsKey(LONGITUDE);
     boolean hasPosition = (hasLatitude && hasLongitude) || headings.containsKey(POSITION);
     if (hasPosition && (headings.containsKey(TIME) || headings.containsKey(DATE))) {
-      return Optional.of(new TrackTable(text, headings).readRows());
+      return Optional.of(new TrackTable(text, headings, isVersion3).readRows());
     }
     if (hasLatitude || hasLongitude) {
       throw new BadInput("csv.columns-missing", hasPosition ? "time" : hasLatitude ? "lon" : "lat");
@@ -87,7 +91,7 @@ final class TrackTable {
     return Optional.empty();
   }
 
-  private static Map<TrackColumn, List<String>> findHeadings(String line) {
+  private static Map<TrackColumn, List<String>> findHeadings(String line, boolean isVersion3) {
     // The limit bounds the work for a file that consists of separators.
     List<String> cells =
         line.chars().filter(each -> ",;\t|".indexOf(each) >= 0).count() > COLUMNS_MAX
@@ -96,7 +100,7 @@ final class TrackTable {
     Map<TrackColumn, List<String>> found = new EnumMap<>(TrackColumn.class);
     for (TrackColumn role : TrackColumn.values()) {
       List<String> names = cells.stream().filter(role::hasHeading).toList();
-      if (!names.isEmpty()) {
+      if (!names.isEmpty() && !(isVersion3 && (role == NORTH_SOUTH || role == EAST_WEST))) {
         found.put(role, names);
       }
     }
@@ -105,14 +109,13 @@ final class TrackTable {
 
   private EvidenceTrack readRows() {
     rows.readHeading();
-    var track = new TrackBuilder();
     while (true) {
       Point point;
       try {
         if (!rows.next()) {
           break;
         }
-        point = new Point(TrackTimes.parse(timeText()), position(), pressureFeet());
+        point = new Point(TrackTimes.parse(timeText()), track.requireFix(position()), pressureFeet());
       } catch (BadInput e) {
         track.omit(rows.line(), e);
         continue;
@@ -136,7 +139,21 @@ final class TrackTable {
     String latitude = text(LATITUDE);
     return HEMISPHERE.matcher(latitude).matches()
         ? parsePosition(latitude + " " + text(LONGITUDE))
-        : TrackBuilder.toPosition(number(LATITUDE), number(LONGITUDE));
+        : TrackBuilder.toPosition(
+            degrees(LATITUDE, NORTH_SOUTH, "N", "S"), degrees(LONGITUDE, EAST_WEST, "E", "W"));
+  }
+
+  /** Returns an angle, with the sign that the column of its hemisphere gives, if there is one. */
+  private double degrees(TrackColumn angle, TrackColumn hemisphere, String positive, String negative) {
+    double degrees = number(angle);
+    if (!columns.containsKey(hemisphere) || Double.isNaN(degrees)) {
+      return degrees;
+    }
+    String letter = text(hemisphere).toUpperCase(Locale.ROOT).replaceFirst("(ORTH|OUTH|AST|EST)$", "");
+    if (!letter.equals(negative) && !(letter.equals(positive) && degrees >= 0)) {
+      throw new BadInput("track-file.hemisphere");
+    }
+    return letter.equals(negative) ? -Math.abs(degrees) : degrees;
   }
 
   private static Position parsePosition(String text) {

@@ -1,5 +1,6 @@
 package hotline.node.service.incident;
 
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.BundlePart;
 import hotline.line.evidence.bundle.BundleWriter;
@@ -11,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Predicts whether an evidence file makes an export choose bundle version 3. Every live update of
+ * Predicts which bundle version an evidence file makes an export choose. Every live update of
  * an incident's page asks again, so the results are cached; a sealed file never changes.
  *
  * <p>This class is thread-safe.
@@ -22,29 +23,29 @@ final class BundleForecast {
   private record Key(Path file, IncidentBody.Sort sort) {}
 
   /** Guarded by its own lock, which is not held while a file is read. */
-  private final SequencedMap<Key, Boolean> results = new LinkedHashMap<>();
+  private final SequencedMap<Key, BundleVersion> results = new LinkedHashMap<>();
 
-  /** Returns whether a file needs version 3. A file that cannot be exported does not. */
-  boolean needsVersion3(Path file, IncidentBody.Sort sort) {
+  /** Returns the oldest version for a file. One that cannot be exported needs no newer one. */
+  BundleVersion oldestVersionFor(Path file, IncidentBody.Sort sort) {
     var key = new Key(file, sort);
     synchronized (results) {
-      Boolean known = results.get(key);
+      BundleVersion known = results.get(key);
       if (known != null) {
         return known;
       }
     }
-    boolean isNeeded;
+    BundleVersion version;
     try {
-      isNeeded = BundleWriter.needsVersion3(PartStreams.measureSealedFile(file), sort);
+      version = BundleWriter.oldestVersionFor(PartStreams.measureSealedFile(file), sort);
     } catch (IOException | UncheckedIOException | BundlePart.TooLargeException _) {
-      return false;
+      return BundleVersion.ONE;
     }
     synchronized (results) {
-      results.putLast(key, isNeeded);
+      results.putLast(key, version);
       if (results.size() > RESULTS_MAX) {
         results.pollFirstEntry();
       }
     }
-    return isNeeded;
+    return version;
   }
 }

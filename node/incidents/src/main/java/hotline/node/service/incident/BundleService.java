@@ -1,5 +1,6 @@
 package hotline.node.service.incident;
 
+import java.util.Comparator;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.NodeQueries;
@@ -95,11 +96,12 @@ public final class BundleService implements NodeQueries.BundleExporter {
   public Optional<String> releaseRequiredByTracks(String incident) {
     try {
       Optional<IncidentFile> file = findFile(incident);
-      return file.isPresent()
-              && storedFilesOf(file.get(), false).entrySet().stream()
-                  .anyMatch(each -> forecast.needsVersion3(each.getKey(), each.getValue()))
-          ? Optional.ofNullable(BundleVersion.THREE.requiredRelease())
-          : Optional.empty();
+      return file.isEmpty()
+          ? Optional.empty()
+          : storedFilesOf(file.get(), false).entrySet().stream()
+              .map(each -> forecast.oldestVersionFor(each.getKey(), each.getValue()))
+              .max(Comparator.naturalOrder())
+              .map(BundleVersion::requiredRelease);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot list the sealed files", e);
     }

@@ -1,5 +1,6 @@
 package hotline.node.web.routes;
 
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -88,7 +89,7 @@ public final class ApiRoutes {
                 new Parameter(
                     "version",
                     "integer",
-                    "1, 2 or 3; if left out, the oldest that shows the incident correctly"),
+                    "1 to 4; if left out, the oldest that shows the incident correctly"),
                 new Parameter(
                     "handedOverOnly",
                     "boolean",
@@ -100,7 +101,7 @@ public final class ApiRoutes {
                     call.pathParameter("id"),
                     call.request().queryParameter("version").isEmpty()
                         ? null
-                        : (int) call.integerParameter("version", 1, 1, 3),
+                        : (int) call.integerParameter("version", 1, 1, BundleVersion.values().length),
                     call.booleanParameter("handedOverOnly"))),
         new Route(
             "POST",
