@@ -198,7 +198,8 @@ class TrackEvidenceTest {
 
   @Test
   void hemisphereColumnsSelectVersion4AndVersion3KeepsItsText() throws Exception {
-    String table = "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
+    String table =
+        "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
     seal(write(table), "track", "Log");
     Export chosen = export("");
     assertThat(chosen.text("BUNDLE")).startsWith("hotline/4 ");

@@ -31,7 +31,6 @@ import hotline.console.notice.FlightShift;
 import hotline.console.notice.ImportPage;
 import hotline.console.notice.NoticeForm;
 import hotline.console.notice.NoticePage;
-import hotline.console.notice.PointPage;
 import hotline.console.page.FieldFeedback;
 import hotline.console.page.FormResponse;
 import hotline.console.page.FormResult;
@@ -256,7 +255,7 @@ final class FormActionHandler {
       case READ_BACK ->
           FormResponse.of(api.submit(NoticePage.readReadBackForm(form, path.get(1))), page, page);
       case FIND_SHIFT -> FlightShift.findClearShift(api, form, path.get(1));
-      case IMPORT -> PointPage.handleImportForm(api, form);
+      case IMPORT -> ImportPage.handleForm(api, form);
       case STICK ->
           new FormResponse(
               OfflineTransferPage.importFile(api, form.upload()), OfflineTransferPage.PAGE_PATH);

@@ -56,7 +56,7 @@ class RightsTest {
       officer supervisor: messages/*/details keep-out keep-outs/*/change keep-outs/*/checking
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
-      officer supervisor: notices notices/** strips/* disputes import import/* stick
+      officer supervisor: notices notices/** strips/* disputes import import/* points points/* stick
       officer supervisor: plan plan/*/apply plan/*/unable pilot-instructions/confirm
       officer supervisor: third-parties/*/reach relays waiting-items/*/seen
       officer supervisor: watch/*/take watch/*/handover
@@ -95,6 +95,7 @@ class RightsTest {
           "/watch",
           "/notices/new",
           "/notices/import",
+          "/points",
           "/messages/new",
           "/keep-out",
           "/traffic",

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the reading of tracks. Which positions a file yields is part of versions 3 and 4 of the bundle
- * format, so a case here may change only together with a new version.
+ * Tests the reading of tracks. Which positions a file yields is part of versions 3 and 4 of the
+ * bundle format, so a case here may change only together with a new version.
  */
 class TrackReaderTest {
   private static final Instant START = Instant.parse("2026-11-22T14:02:00Z");
@@ -78,7 +78,8 @@ class TrackReaderTest {
   @Test
   void twoAircraftAreNeverJoinedWhateverTheirNames() {
     String first = GPX.substring(GPX.indexOf("<trk>"), GPX.indexOf("</gpx>"));
-    String both = GPX.replace(first, first + first.replace("47.05", "47.06").replace("RLF21", "RLF22"));
+    String both =
+        GPX.replace(first, first + first.replace("47.05", "47.06").replace("RLF21", "RLF22"));
     StringBuilder rows = new StringBuilder("time,lat,lon\n");
     for (int i = 0; i < 10; i++) {
       rows.append("2026-11-22T14:02:0%dZ,%s,8.3\n".formatted(i, i % 2 == 0 ? "47.05" : "47.15"));

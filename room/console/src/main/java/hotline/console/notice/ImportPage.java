@@ -12,6 +12,7 @@ import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.PointRequest;
 import hotline.api.request.Request;
 import hotline.api.view.BroadViews.FlightCounts;
 import hotline.api.view.NoticePreview;
@@ -215,7 +216,18 @@ public record ImportPage(
             .map(name -> name.substring("map-".length()) + "=" + settingValue(form, name))
             .toList();
     api.imports().reviewImport(buildQuery(form.formField("id"), form::formField, mapping));
-    return FormResult.preview(Sentence.of("import.was-mapped"));
+    Sentence result = Sentence.of("import.was-mapped");
+    List<String> remembered =
+        form.form().getOrDefault(PointPage.REMEMBER_FIELD, List.of()).stream()
+            .filter(name -> !form.formField("map-" + name).isBlank())
+            .toList();
+    if (remembered.isEmpty()) {
+      return FormResult.preview(result);
+    }
+    Reply saved = api.submit(new PointRequest.Remember(form.formField("id"), remembered));
+    return saved.done()
+        ? FormResult.preview(result.followedBy(saved.sentence()))
+        : FormResult.of(saved);
   }
 
   /** Returns the value of a setting. The dismissed columns arrive as one value for each box. */

@@ -1,14 +1,8 @@
 package hotline.console.notice;
 
 import hotline.api.RefusedException;
-import hotline.api.Reply;
 import hotline.api.input.TypedInput;
-import hotline.api.page.Pages;
-import hotline.api.query.LineApi;
 import hotline.api.query.PointApi.ListedPoint;
-import hotline.api.request.PointRequest;
-import hotline.console.page.FormResponse;
-import hotline.console.page.FormResult;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.net.URLEncoder;
@@ -66,23 +60,5 @@ public record PointPage(
 
   private String urlOf(int skipped) {
     return PATH + "?skip=" + skipped + "&find=" + URLEncoder.encode(find, StandardCharsets.UTF_8);
-  }
-
-  /** Handles a form of the import page, and then remembers the answers that were ticked in it. */
-  public static FormResponse handleImportForm(LineApi api, Pages.Request form) {
-    FormResponse response = ImportPage.handleForm(api, form);
-    List<String> ticked =
-        form.form().getOrDefault(REMEMBER_FIELD, List.of()).stream()
-            .filter(name -> !form.formField("map-" + name).isBlank())
-            .toList();
-    if (ticked.isEmpty() || !response.result().isPreview()) {
-      return response;
-    }
-    Reply reply = api.submit(new PointRequest.Remember(form.formField("id"), ticked));
-    return new FormResponse(
-        reply.done()
-            ? FormResult.preview(response.result().sentence().followedBy(reply.sentence()))
-            : FormResult.of(reply),
-        ImportPage.PAGE_PATH);
   }
 }

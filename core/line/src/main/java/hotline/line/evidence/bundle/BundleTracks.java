@@ -1,6 +1,5 @@
 package hotline.line.evidence.bundle;
 
-import java.util.Comparator;
 import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.CheckedBundle.EvidenceFile;
 import hotline.line.evidence.track.EvidenceTrack;
@@ -8,6 +7,7 @@ import hotline.line.evidence.track.TrackReader;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -46,7 +46,9 @@ final class BundleTracks {
     json.end();
   }
 
-  /** Returns the oldest version that neither omits a track nor draws one that is not in its file. */
+  /**
+   * Returns the oldest version that neither omits a track nor draws one that is not in its file.
+   */
   static BundleVersion oldestVersionFor(CheckedBundle bundle) {
     return bundle.sealed().stream()
         .map(each -> oldestVersionFor(each.content(), each.evidence().sort()))
@@ -62,7 +64,8 @@ final class BundleTracks {
     return needsVersion3(track, file, sort) ? BundleVersion.THREE : BundleVersion.ONE;
   }
 
-  private static boolean needsVersion3(EvidenceTrack track, BundlePart file, IncidentBody.Sort sort) {
+  private static boolean needsVersion3(
+      EvidenceTrack track, BundlePart file, IncidentBody.Sort sort) {
     List<String> current = pointsOf(track);
     List<String> older = pointsBeforeVersion3(file, sort);
     if (current.isEmpty()) {

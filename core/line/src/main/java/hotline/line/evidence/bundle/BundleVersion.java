@@ -27,7 +27,9 @@ public enum BundleVersion {
    */
   THREE(3, "0.9.0"),
 
-  /** This version has the reports of version 2, and reads tracks as the page of an incident does. */
+  /**
+   * This version has the reports of version 2, and reads tracks as the page of an incident does.
+   */
   FOUR(4, "0.10.0");
 
   private final int number;

@@ -80,7 +80,9 @@ final class GpxTrack {
     try {
       point =
           new Point(
-              TrackTimes.parse(time), track.requireFix(TrackBuilder.toPosition(degrees(lat), degrees(lng))), null);
+              TrackTimes.parse(time),
+              track.requireFix(TrackBuilder.toPosition(degrees(lat), degrees(lng))),
+              null);
     } catch (BadInput e) {
       track.omit(line, e);
       return;

@@ -1,7 +1,5 @@
 package hotline.line.evidence.track;
 
-import java.util.stream.IntStream;
-import java.util.LongSummaryStatistics;
 import hotline.airspace.Position;
 import hotline.line.evidence.track.EvidenceTrack.Form;
 import hotline.line.evidence.track.EvidenceTrack.Point;
@@ -10,7 +8,9 @@ import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,8 @@ final class TrackBuilder {
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[\\w/. -]{1,12}");
   private static final Pattern LEGIBLE_NAME = Pattern.compile("[\\p{L}\\p{N}_/.: -]+");
-  private static final Pattern DESCRIBED_NAME = Pattern.compile("[\\p{L}\\p{N}_/.: ()\\[\\]+'’,-]+");
+  private static final Pattern DESCRIBED_NAME =
+      Pattern.compile("[\\p{L}\\p{N}_/.: ()\\[\\]+'’,-]+");
   private static final int QUOTED_LENGTH_MAX = 40;
 
   /** No aircraft is faster, even with the scatter of {@link #JUMP_MIN_MM}. */
@@ -154,7 +155,9 @@ final class TrackBuilder {
       int from = i == 0 ? 0 : recordingStarts.get(i - 1);
       int to = i == recordingStarts.size() ? points.size() : recordingStarts.get(i);
       periods.add(
-          points.subList(from, to).stream().mapToLong(it -> it.at().toEpochMilli()).summaryStatistics());
+          points.subList(from, to).stream()
+              .mapToLong(it -> it.at().toEpochMilli())
+              .summaryStatistics());
     }
     periods.sort(Comparator.comparingLong(LongSummaryStatistics::getMin));
     return IntStream.range(1, periods.size())
@@ -164,7 +167,9 @@ final class TrackBuilder {
   /** Returns whether more steps are impossible than a few false positions would explain. */
   private boolean zigzags() {
     long jumps =
-        IntStream.range(1, points.size()).filter(i -> isJump(points.get(i - 1), points.get(i))).count();
+        IntStream.range(1, points.size())
+            .filter(i -> isJump(points.get(i - 1), points.get(i)))
+            .count();
     return jumps > Math.max(2, points.size() / 4);
   }
 

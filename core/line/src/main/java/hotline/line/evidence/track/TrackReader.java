@@ -46,7 +46,9 @@ public final class TrackReader {
     }
     try {
       Optional<EvidenceTrack> track =
-          GpxTrack.isGpx(text) ? Optional.of(GpxTrack.read(text, isVersion3)) : TrackTable.read(text, isVersion3);
+          GpxTrack.isGpx(text)
+              ? Optional.of(GpxTrack.read(text, isVersion3))
+              : TrackTable.read(text, isVersion3);
       return track.orElse(UNKNOWN_FORMAT);
     } catch (TrackBuilder.SeveralAircraftException e) {
       return EvidenceTrack.unreadable(e.sentence(), Form.SEVERAL_TRACKS);

@@ -4,10 +4,10 @@ import static hotline.line.evidence.track.TrackColumn.AIRCRAFT;
 import static hotline.line.evidence.track.TrackColumn.CALL_SIGN;
 import static hotline.line.evidence.track.TrackColumn.DATE;
 import static hotline.line.evidence.track.TrackColumn.EAST_WEST;
-import static hotline.line.evidence.track.TrackColumn.NORTH_SOUTH;
 import static hotline.line.evidence.track.TrackColumn.FLIGHT_LEVEL;
 import static hotline.line.evidence.track.TrackColumn.LATITUDE;
 import static hotline.line.evidence.track.TrackColumn.LONGITUDE;
+import static hotline.line.evidence.track.TrackColumn.NORTH_SOUTH;
 import static hotline.line.evidence.track.TrackColumn.POSITION;
 import static hotline.line.evidence.track.TrackColumn.PRESSURE_FEET;
 import static hotline.line.evidence.track.TrackColumn.TIME;
@@ -115,7 +115,8 @@ final class TrackTable {
         if (!rows.next()) {
           break;
         }
-        point = new Point(TrackTimes.parse(timeText()), track.requireFix(position()), pressureFeet());
+        point =
+            new Point(TrackTimes.parse(timeText()), track.requireFix(position()), pressureFeet());
       } catch (BadInput e) {
         track.omit(rows.line(), e);
         continue;
@@ -144,12 +145,14 @@ final class TrackTable {
   }
 
   /** Returns an angle, with the sign that the column of its hemisphere gives, if there is one. */
-  private double degrees(TrackColumn angle, TrackColumn hemisphere, String positive, String negative) {
+  private double degrees(
+      TrackColumn angle, TrackColumn hemisphere, String positive, String negative) {
     double degrees = number(angle);
     if (!columns.containsKey(hemisphere) || Double.isNaN(degrees)) {
       return degrees;
     }
-    String letter = text(hemisphere).toUpperCase(Locale.ROOT).replaceFirst("(ORTH|OUTH|AST|EST)$", "");
+    String letter =
+        text(hemisphere).toUpperCase(Locale.ROOT).replaceFirst("(ORTH|OUTH|AST|EST)$", "");
     if (!letter.equals(negative) && !(letter.equals(positive) && degrees >= 0)) {
       throw new BadInput("track-file.hemisphere");
     }

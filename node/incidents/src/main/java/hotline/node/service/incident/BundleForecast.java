@@ -1,8 +1,8 @@
 package hotline.node.service.incident;
 
-import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.BundlePart;
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.evidence.bundle.BundleWriter;
 import hotline.node.bundle.PartStreams;
 import java.io.IOException;
@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Predicts which bundle version an evidence file makes an export choose. Every live update of
- * an incident's page asks again, so the results are cached; a sealed file never changes.
+ * Predicts which bundle version an evidence file makes an export choose. Every live update of an
+ * incident's page asks again, so the results are cached; a sealed file never changes.
  *
  * <p>This class is thread-safe.
  */

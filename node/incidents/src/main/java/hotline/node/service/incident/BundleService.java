@@ -1,6 +1,5 @@
 package hotline.node.service.incident;
 
-import java.util.Comparator;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.NodeQueries;
@@ -26,6 +25,7 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

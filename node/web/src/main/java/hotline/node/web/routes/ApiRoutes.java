@@ -1,6 +1,5 @@
 package hotline.node.web.routes;
 
-import hotline.line.evidence.bundle.BundleVersion;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -10,6 +9,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.BundleFile;
 import hotline.api.view.FlightMoves;
 import hotline.api.view.Views;
+import hotline.line.evidence.bundle.BundleVersion;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.Route.Body;
@@ -101,7 +101,8 @@ public final class ApiRoutes {
                     call.pathParameter("id"),
                     call.request().queryParameter("version").isEmpty()
                         ? null
-                        : (int) call.integerParameter("version", 1, 1, BundleVersion.values().length),
+                        : (int)
+                            call.integerParameter("version", 1, 1, BundleVersion.values().length),
                     call.booleanParameter("handedOverOnly"))),
         new Route(
             "POST",

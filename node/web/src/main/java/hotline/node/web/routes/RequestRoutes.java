@@ -56,7 +56,8 @@ final class RequestRoutes {
     for (RecordComponent each : endpoint.type().getRecordComponents()) {
       InQuery inQuery = each.getAnnotation(InQuery.class);
       if (inQuery != null) {
-        query.add(new Parameter(each.getName(), "string", inQuery.value()));
+        String type = each.getType() == Boolean.class ? "boolean" : "string";
+        query.add(new Parameter(each.getName(), type, inQuery.value()));
       }
     }
     return new Route(
@@ -97,13 +98,23 @@ final class RequestRoutes {
     return endpoint.type().asSubclass(Record.class);
   }
 
+  /**
+   * Returns a query parameter. A flag that is neither true nor false is refused when it is bound.
+   */
+  private static @Nullable Object queryValue(RecordComponent component, Route.Call call) {
+    String text = call.request().queryParameter(component.getName()).orElse(null);
+    return component.getType() == Boolean.class && text != null && text.matches("true|false")
+        ? Boolean.valueOf(text)
+        : text;
+  }
+
   private static Request bindRequest(Operations.Endpoint endpoint, Route.Call call, LineApi line) {
     Map<String, @Nullable Object> boundValues = new HashMap<>(endpoint.fixed());
     String officerComponentName = null;
     for (RecordComponent each : endpoint.type().getRecordComponents()) {
       String name = each.getName();
       if (each.isAnnotationPresent(InQuery.class)) {
-        boundValues.put(name, call.request().queryParameter(name).orElse(null));
+        boundValues.put(name, queryValue(each, call));
       } else if (each.getType() == byte[].class) {
         boundValues.put(
             name, call.readRawBody(endpoint.operation().media(), endpoint.operation().bytesMax()));
