@@ -50,7 +50,7 @@ public final class PointCommand {
 
   @Command(
       description = "Adds or corrects a stretch of airway, which applies in both directions.",
-      footer = "hotline point stretch --data north 'WIL G5 FRI' '47.1N 7.6E to 46.9N 7.4E'")
+      footer = "hotline point stretch --data north \"WIL G5 FRI\" \"47.1N 7.6E to 46.9N 7.4E\"")
   int stretch(
       @Mixin NodeOptions node,
       @Parameters(

@@ -53,6 +53,9 @@ final class NotamParser {
   private static final Pattern FIRST_FIELD_START_PATTERN =
       Pattern.compile("Q\\)|DU: ?\\d|A\\) ?[A-Z]{4}(?: [A-Z]{4})*+(?:$| B\\))");
 
+  private static final Pattern LAST_LINE_PATTERN =
+      Pattern.compile("\\bG\\)|\\)$|^(?:CREATED|SOURCE):");
+
   private static final int NOTAM_CHARS_MAX = 20_000;
   private static final Pattern WHITESPACE_PATTERN = Pattern.compile("[\\s\\h]+");
 
@@ -132,6 +135,7 @@ final class NotamParser {
     StringBuilder notam = new StringBuilder();
     int firstLineNumber = 0;
     boolean hasFields = true;
+    boolean hasEnded = false;
     // A line with a NOTAM number starts a new NOTAM only if the next line begins with a field,
     // because the text in field E) may cite other NOTAMs by number.
     String pendingHeader = "";
@@ -140,8 +144,16 @@ final class NotamParser {
       String normalisedLine =
           CyrillicNotams.toIcao(
               WHITESPACE_PATTERN.matcher(line).replaceAll(" ").strip().toUpperCase(Locale.ROOT));
+      // A flight plan that directly continues field E) is an example in the NOTAM's text.
+      boolean followsNotam = hasEnded;
+      hasEnded = normalisedLine.isEmpty() || LAST_LINE_PATTERN.matcher(normalisedLine).find();
       if (normalisedLine.isEmpty()) {
         continue;
+      }
+      if (followsNotam && normalisedLine.startsWith("(") && AtsText.findFirst(normalisedLine) == 0) {
+        var message = new AirspaceItem(lines.getLineNumber());
+        message.error = Sentence.of("filed.among-notams");
+        itemConsumer.accept(message);
       }
       Matcher header = NOTAM_HEADER_PATTERN.matcher(normalisedLine);
       boolean hasHeader = header.find();

@@ -188,6 +188,13 @@ class RouteFileTest {
   }
 
   @Test
+  void planBelowANotamIsListedAsUnread() throws IOException {
+    byte[] text = (load("notam-centre-zero.txt") + "\n" + PLAN).getBytes(UTF_8);
+    assertThat(AirspaceFile.read(text, 1 << 20).items())
+        .anyMatch(item -> String.valueOf(item.error).contains("Import it separately"));
+  }
+
+  @Test
   void machNumberIsConvertedAtItsLevel() {
     FiledPlan plan = read(PLAN.replace("N0110A055", "M082F390")).messages().getFirst().plan();
     assertThat(Math.round(requireNonNull(plan).steps().getFirst().cruise().knots())).isEqualTo(470);

@@ -1,6 +1,9 @@
 package hotline.spreadsheet;
 
+import hotline.airspace.Circle;
 import hotline.airspace.Datum;
+import hotline.airspace.Footprint;
+import hotline.airspace.Outline;
 import hotline.airspace.typed.InputReader;
 import hotline.api.input.FieldReader;
 import hotline.api.view.EnteredFlight;
@@ -10,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +84,36 @@ public record DeclaredFlight(
         && EnteredVolumes.describe(notice.flownVolumes(), input)
             .filter(EnteredVolumes::isExact)
             .isEmpty();
+  }
+
+  /**
+   * Returns whether the flight is where a row's places now are. The row from which it was imported
+   * is elsewhere once one of its named points has been corrected.
+   */
+  boolean liesAt(FlightRow row, InputReader input) {
+    if (notice == null || notice.flownVolumes().isEmpty()) {
+      return true;
+    }
+    if (sortie != null && row.hasSortieText()) {
+      return row.path(input).stream()
+          .flatMap(each -> Stream.of(each.latNanodegrees(), each.lngNanodegrees()))
+          .toList()
+          .equals(sortie.routeLatLng());
+    }
+    List<Footprint> flown =
+        notice.flownVolumes().stream()
+            .map(FieldReader::toExactRequestVolume)
+            .map(each -> input.footprint(each.outline(), each.radius()))
+            .toList();
+    Footprint area = row.route() ? null : input.footprint(row.points(), row.radius());
+    if (area instanceof Circle) {
+      return flown.contains(area);
+    }
+    // The node widens a route into a corridor, and enlarges an outline that has long edges.
+    return (area instanceof Outline outline ? outline.vertices() : row.path(input))
+        .stream()
+            .allMatch(point ->
+                flown.stream().anyMatch(each -> each.equals(area) || each.contains(point)));
   }
 
   /**

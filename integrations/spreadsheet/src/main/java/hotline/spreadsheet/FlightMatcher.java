@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -168,8 +169,20 @@ final class FlightMatcher {
   private RowDecision decide(RowReader source, @Nullable DeclaredFlight flight) {
     RowDecision decision = new RowDecision(source, flight, newFlightsAreBroad);
     FlightRow row = source.flight;
+    boolean hasMovedPoint =
+        flight != null
+            && row != null
+            && source.usesOwnPoints
+            && !flight.amendedByHand()
+            && row.points()
+                .equals(Optional.ofNullable(flight.imported()).map(FlightRow::points).orElse(null))
+            && !flight.liesAt(row, input);
+    if (hasMovedPoint) {
+      decision.warnings.add(Sentence.of("spreadsheet.point-moved"));
+    }
     if (flight != null
         && row != null
+        && !hasMovedPoint
         && (!source.disclosure.saysBroad() || flight.isBroad())
         && decision.isUnchanged(row, flight, input)) {
       decision.outcome = RowChange.UNCHANGED;

@@ -8,6 +8,7 @@ import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import hotline.text.TextDecoder;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class PointTable {
   private static final Pattern LONGITUDE = Pattern.compile(LONGITUDE_WORD + UNIT);
   private static final Pattern POSITION =
       Pattern.compile("position|coordinates|координаты|konum|موقع");
+  private static final Pattern EXPONENT = Pattern.compile("-?\\d(\\.\\d{1,20})?[eE][-+]\\d\\d?");
   private static final Pattern VIA = Pattern.compile("via");
 
   /** A column that holds a part of a coordinate, without which the rest would be misread. */
@@ -150,7 +152,10 @@ public final class PointTable {
   }
 
   private static String angle(Grid.Row row, int degrees, int hemisphere) {
-    return (text(row, degrees).replace(',', '.') + " " + text(row, hemisphere)).strip();
+    String angle = text(row, degrees).replace(',', '.');
+    String plain =
+        EXPONENT.matcher(angle).matches() ? new BigDecimal(angle).toPlainString() : angle;
+    return (plain + " " + text(row, hemisphere)).strip();
   }
 
   private static String text(Grid.Row row, int column) {

@@ -40,6 +40,10 @@ final class RowReader {
   final List<Sentence> faults;
   final List<Sentence> warnings;
   final List<Sentence> notes;
+
+  /** Whether the row names one of the party's own points. */
+  boolean usesOwnPoints;
+
   String ref = "";
   String label = "";
   boolean cancelled;

@@ -147,12 +147,15 @@ public final class SheetReading {
   private static void noteOrigins(RowReader row, Environment line) {
     FlightRow flight = row.flight;
     if (flight != null) {
-      flight.points().stream()
-          .flatMap(
-              each -> SortieText.placesIn(each.replaceAll("\\[[^\\]]*]|[\\[\\]]", " ")).stream())
-          .flatMap(place -> line.origin().apply(place).stream())
-          .distinct()
-          .forEach(row.notes::add);
+      List<Sentence> origins =
+          flight.points().stream()
+              .flatMap(each ->
+                  SortieText.placesIn(each.replaceAll("\\[[^\\]]*]|[\\[\\]]", " ")).stream())
+              .flatMap(place -> line.origin().apply(place).stream())
+              .distinct()
+              .toList();
+      row.notes.addAll(origins);
+      row.usesOwnPoints = !origins.isEmpty();
     }
   }
 

@@ -50,7 +50,7 @@ public record ListedPlace(
 
   /** Returns a point, or throws {@link BadInput} if a route could not contain its name. */
   public static ListedPlace point(String name, Position position, PointSource source, Instant now) {
-    String plain = name.strip().replaceAll("\\s+", " ");
+    String plain = name.replaceAll("[\\s\\h]+", " ").strip();
     if (!NAME.matcher(plain).matches()
         || !SortieText.placesIn(plain).equals(List.of(plain))
         || TypedPosition.read(plain).asOptional().isPresent()) {

@@ -193,6 +193,33 @@ class OwnPointsTest {
                 .isFalse());
   }
 
+  @Test
+  void sheetThatIsImportedAgainOffersTheCorrectedPointWithoutTickingIt() {
+    assertSucceeded(line.north().submit(new PointRequest.Save("Camp", "47.0N 8.0E")));
+    String sheet =
+        """
+        label,date,start,end,where,route,radius,floor,ceiling
+        CAMP1,%s,13:00Z,,,"LSZB [take off, 120 kt] to Camp [FL090, land]",,,
+        CAMP2,%<s,14:00Z,14:30Z,Camp,,8 NM,FL080,FL090
+        CAMP3,%<s,15:00Z,15:30Z,,LSZB to Camp,,FL080,FL080
+        CAMP4,%<s,16:00Z,16:30Z,Camp; 46.8N 8.0E; 46.8N 7.8E,,,FL080,FL090
+        """
+            .formatted(day.plusDays(1));
+    declare(review(sheet));
+    line.waitUntil(
+        () -> line.north().notices().notices(false).toString().contains("CAMP4"), "all are listed");
+    assertThat(review(sheet).items())
+        .hasSize(4)
+        .allMatch(item -> requireNonNull(item.row()).change() == RowChange.UNCHANGED);
+
+    assertSucceeded(line.north().submit(new PointRequest.Save("Camp", "47.05N 8.05E")));
+    ImportReview corrected = review(sheet);
+    assertThat(corrected.items())
+        .allMatch(item -> requireNonNull(item.row()).change() == RowChange.CHANGED)
+        .allMatch(item -> item.warnings().toString().contains("has been corrected"));
+    assertThat(requireNonNull(corrected.spreadsheet()).preselected()).isEmpty();
+  }
+
   private static FlightViews.Notice flight(String label) {
     return line.north().notices().notices(false).stream()
         .filter(each -> label.equals(each.label()))
@@ -213,7 +240,9 @@ class OwnPointsTest {
     assertSucceeded(
         load("Points of 2027\n\nIdent;Name;Lat;N/S;Lon;E/W\nFILEA;A, b;34,5;S;58,25;W\n", false));
     assertSucceeded(load("<gpx><wpt lat='47.5' lon='8.5'><name>FILEB</name></wpt></gpx>", false));
-    assertThat(listed("file")).containsExactly("FILEA=34.5 S 058.25 W", "FILEB=47.5 N 008.5 E");
+    assertSucceeded(load("name,lat,lon\nFILE\u00a0E,4.75E+01,-8.5E-01\n", false));
+    assertThat(listed("file"))
+        .containsExactly("FILE E=47.5 N 000.85 W", "FILEA=34.5 S 058.25 W", "FILEB=47.5 N 008.5 E");
     for (String row :
         List.of("FILED,95,8", "FILED,0,0", "FILED,47,5,8,5", "FILED,,", "47N008E,47,8")) {
       assertThat(load("name,lat,lon\nFILEC,47,8\n" + row, false).sentence().toString())
