@@ -58,6 +58,8 @@ final class AtsMessageParser {
 
   private static final Pattern DATE_KEY = Pattern.compile("DOF/|\\bDOF\\b");
   private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
+
+  /** It is applied to Latin lookalikes, which turn the Russian word for cancelling into OTMEH. */
   private static final Pattern WORD_OF_CHANGE =
       Pattern.compile("\\b(?:CNL|CANCEL|DLA|DELAY|CHG|CHANGE|POSTPONE|DISREGARD)|OTMEH");
 

@@ -150,7 +150,9 @@ final class NotamParser {
       if (normalisedLine.isEmpty()) {
         continue;
       }
-      if (followsNotam && normalisedLine.startsWith("(") && AtsText.findFirst(normalisedLine) == 0) {
+      if (followsNotam
+          && normalisedLine.startsWith("(")
+          && AtsText.findFirst(normalisedLine) == 0) {
         var message = new AirspaceItem(lines.getLineNumber());
         message.error = Sentence.of("filed.among-notams");
         itemConsumer.accept(message);

@@ -92,7 +92,9 @@ final class RowSortie {
     }
     if (!text.usesDct()) {
       // Every airport is looked up first, so that the question lists all of them.
-      rows.forEach(row -> cells.table.airports.note(row.place()));
+      for (SortieText.Row row : rows) {
+        var _ = cells.table.airports.note(row.place());
+      }
       rows.replaceAll(
           row -> new SortieText.Row(cells.table.airports.qualify(row.place()), row.items()));
     }
