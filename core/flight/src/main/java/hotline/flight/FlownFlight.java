@@ -54,6 +54,11 @@ public final class FlownFlight {
             .applyTo(span);
   }
 
+  /** Returns the volumes that {@link OwnPair} keeps apart. */
+  LocatedVolumes essential() {
+    return new LocatedVolumes(OwnPair.essentialVolumesOf(airspace.flown()), minima);
+  }
+
   public NoticeRef ref() {
     return ref;
   }

@@ -52,12 +52,11 @@ public record Heights(Datum datum, long floor, long ceiling) {
         : asPressure(datumMarginFeet).including(other.asPressure(datumMarginFeet), 0);
   }
 
-  /** Returns the greatest climb or descent from one of these heights to one of the others. */
-  long feetTo(Heights other, long datumMarginFeet) {
+  /** Returns the greatest climb from one of these heights to one of the others. */
+  long feetUpTo(Heights other, long datumMarginFeet) {
     return equals(other)
         ? 0
-        : Math.max(other.ceilingFeet() - floorFeet(), ceilingFeet() - other.floorFeet())
-            + (datum == other.datum ? 0 : datumMarginFeet);
+        : other.ceilingFeet() - floorFeet() + (datum == other.datum ? 0 : datumMarginFeet);
   }
 
   Heights raised(long feet) {

@@ -177,6 +177,11 @@ public final class KnownTraffic {
         .anyMatch(each -> each instanceof Gap && flight.equals(each.source().notice));
   }
 
+  /** Returns the time before which nothing counts. */
+  public long nowUs() {
+    return nowUs;
+  }
+
   /** Returns this party's flights. */
   public Stream<FlownFlight> ownFlights() {
     return entries.stream()

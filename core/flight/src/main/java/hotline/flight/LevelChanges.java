@@ -43,20 +43,23 @@ final class LevelChanges {
   private final List<Leg> legs;
   private final List<Change> changes;
   private final long marginFeet;
-  private final long feetPerMinute;
+  private final Sortie.Rates rates;
 
   LevelChanges(Sortie sortie) {
     this.sortie = sortie;
     legs = sortie.legs();
     changes = sortie.changes();
     marginFeet = sortie.assumptions().datumMarginFeet();
-    feetPerMinute = sortie.assumptions().slowestFeetPerMinute();
+    rates = sortie.rates();
   }
 
   private long durationUs(int change) {
     Change each = changes.get(change);
 
-    return Math.ceilDiv(each.from().feetTo(each.to(), marginFeet) * MINUTE_US, feetPerMinute);
+    // Between two bands, the aircraft may have to climb or to descend.
+    return Math.max(
+        Math.ceilDiv(each.from().feetUpTo(each.to(), marginFeet) * MINUTE_US, rates.climbFeetPerMinute()),
+        Math.ceilDiv(each.to().feetUpTo(each.from(), marginFeet) * MINUTE_US, rates.descentFeetPerMinute()));
   }
 
   /** Returns when a change would begin at the slowest rate, if it were the only one. */
@@ -136,11 +139,8 @@ final class LevelChanges {
     List<Part> parts = new ArrayList<>();
     for (Piece piece : sortie.pieces()) {
       Leg leg = legs.get(piece.leg());
-      List<Window> open =
-          windows.stream()
-              .filter(each -> each.startUs() < piece.endUs() && piece.startUs() < each.endUs())
-              .toList();
-      if (open.isEmpty() || leg.isStay()) {
+      List<Window> open = openDuring(piece, windows);
+      if (leg.isOnGround() ? sortie.assumptions().rates() == null : open.isEmpty() || leg.isStay()) {
         parts.add(new Part(piece.level(), leg.isOnGround()));
       }
       if (leg.isStay()) {
@@ -150,6 +150,22 @@ final class LevelChanges {
       }
     }
     return parts;
+  }
+
+  /** Returns the volumes of the stays in the air, and of the pieces that are flown level. */
+  List<ExactVolume> levelParts() {
+    List<Window> windows = windows();
+    return sortie.pieces().stream()
+        .filter(piece -> !legs.get(piece.leg()).isOnGround())
+        .filter(piece -> legs.get(piece.leg()).isStay() || openDuring(piece, windows).isEmpty())
+        .map(Piece::level)
+        .toList();
+  }
+
+  private static List<Window> openDuring(Piece piece, List<Window> windows) {
+    return windows.stream()
+        .filter(each -> each.startUs() < piece.endUs() && piece.startUs() < each.endUs())
+        .toList();
   }
 
   /** Returns the part of a stay in which a change may be under way. */
@@ -182,10 +198,12 @@ final class LevelChanges {
     }
     Heights target =
         all.datum() == change.to().datum() ? change.to() : change.to().asPressure(marginFeet);
-    long remainingFeet = Math.ceilDiv((window.arrivalUs() - fromUs) * feetPerMinute, MINUTE_US);
+    long remainingUs = window.arrivalUs() - fromUs;
+    long belowFeet = Math.ceilDiv(remainingUs * rates.climbFeetPerMinute(), MINUTE_US);
+    long aboveFeet = Math.ceilDiv(remainingUs * rates.descentFeetPerMinute(), MINUTE_US);
     return new Heights(
         all.datum(),
-        Math.max(all.floor(), target.raised(-remainingFeet).floor()),
-        Math.min(all.ceiling(), target.raised(remainingFeet).ceiling()));
+        Math.max(all.floor(), target.raised(-belowFeet).floor()),
+        Math.min(all.ceiling(), target.raised(aboveFeet).ceiling()));
   }
 }

@@ -29,6 +29,11 @@ public final class PlannerFlights {
     }
 
     @Override
+    public List<FlightVolume> essentialVolumes() {
+      return essentialVolumesOf(airspace, delayUs);
+    }
+
+    @Override
     public long slowestFeetPerMinute() {
       return airspace.slowestFeetPerMinute();
     }
@@ -38,7 +43,7 @@ public final class PlannerFlights {
       return airspace
           .moved(new Displacement(feet, 0), fromUs)
           .map(moved ->
-              new Shape(flownVolumesOf(moved, delayUs), toFlightVolumes(moved.declared())));
+              new Shape(flownVolumesOf(moved, delayUs), toFlightVolumes(moved.declared()), essentialVolumesOf(moved, delayUs)));
     }
   }
 
@@ -89,6 +94,16 @@ public final class PlannerFlights {
             ? null
             : new Rebuilt(
                 airspace, fromUs, delayUs, toFlightVolumes(levelVolumesOf(airspace, fromUs))));
+  }
+
+  /** Returns a flight that never moves, and that the party's other flights must avoid. */
+  public static <K> OwnFlight<K> toFixedFlight(K id, FlightAirspace airspace, long delayUs) {
+    return toOwnFlight(id, FlightAirspace.exact(airspace.flown()), delayUs, Displacement.NONE, true, true,
+        new MoveConstraints(0, 0, false, OptionalLong.empty()));
+  }
+
+  private static List<FlightVolume> essentialVolumesOf(FlightAirspace airspace, long delayUs) {
+    return toFlightVolumes(FlightDelay.delayed(OwnPair.essentialVolumesOf(airspace.flown()), delayUs));
   }
 
   /** Returns the volumes of a flight's route at the given delay. */

@@ -1,5 +1,7 @@
 package hotline.flight;
 
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -23,6 +25,7 @@ import java.util.stream.IntStream;
  * @param text the route as it was entered, which this class does not interpret
  * @param legs the legs in the order of flight, each beginning when the previous one ends
  * @param changes the change of level into each leg but the first
+ * @param movedStays the stays that are not at their entered places
  */
 public record Sortie(
     String text,
@@ -30,19 +33,37 @@ public record Sortie(
     Assumptions assumptions,
     List<Leg> legs,
     List<Piece> pieces,
-    List<Change> changes) {
+    List<Change> changes, List<MovedStay> movedStays) {
   /** The time of a move that is made before the flight has begun. It precedes every leg. */
   public static final long BEFORE_FLIGHT_US = Long.MIN_VALUE;
 
   /**
    * What applies to the whole sortie.
    *
-   * @param slowestFeetPerMinute the slowest rate at which the aircraft climbs and descends
+   * @param slowestFeetPerMinute the lower of the two rates
    * @param timeMarginUs how early or late the aircraft may be
    * @param hasOneBand whether all its blocks have the same levels, if the sortie is declared broad
+   * @param rates null if release 0.9.0 stored the sortie. Its volumes are then computed as they
+   *     were, with one rate, and with a volume for each stop on the ground
    */
   public record Assumptions(
-      long slowestFeetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {}
+      long slowestFeetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand, @Nullable Rates rates) {
+    /** Creates assumptions with one rate for climbs and descents. */
+    public Assumptions(long feetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {
+      this(feetPerMinute, timeMarginUs, datumMarginFeet, hasOneBand, new Rates(feetPerMinute, feetPerMinute));
+    }
+  }
+
+  /** The slowest rates at which the aircraft climbs and descends. */
+  public record Rates(long climbFeetPerMinute, long descentFeetPerMinute) {}
+
+  /**
+   * A stay that a plan has moved sideways.
+   *
+   * @param row the first entry in {@link Sortie#text} at its place
+   * @param entered the place that the officer has entered
+   */
+  public record MovedStay(int row, Position entered) {}
 
   /** How the level of a leg was given, which decides how it may be moved. */
   public enum Reference {
@@ -101,6 +122,28 @@ public record Sortie(
     legs = List.copyOf(legs);
     pieces = List.copyOf(pieces);
     changes = List.copyOf(changes);
+    movedStays = List.copyOf(movedStays);
+  }
+
+  /** Creates a sortie as it was entered. */
+  public Sortie(String text, Position origin, Assumptions assumptions, List<Leg> legs, List<Piece> pieces, List<Change> changes) {
+    this(text, origin, assumptions, legs, pieces, changes, List.of());
+  }
+
+  public Rates rates() {
+    long slowest = assumptions.slowestFeetPerMinute();
+    return Objects.requireNonNullElse(assumptions.rates(), new Rates(slowest, slowest));
+  }
+
+  /** Returns this sortie with other rates of climb and descent. */
+  public Sortie withRates(Rates rates) {
+    var next = new Assumptions(Math.min(rates.climbFeetPerMinute(), rates.descentFeetPerMinute()),
+        assumptions.timeMarginUs(), assumptions.datumMarginFeet(), assumptions.hasOneBand(), rates);
+    return new Sortie(text, origin, next, legs, pieces, changes, movedStays);
+  }
+
+  public Sortie withMovedStays(List<MovedStay> stays) {
+    return new Sortie(text, origin, assumptions, legs, pieces, changes, stays);
   }
 
   public long startUs() {
@@ -200,7 +243,7 @@ public record Sortie(
                 change.afterUs()));
       }
     }
-    return Optional.of(new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges));
+    return Optional.of(new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges, movedStays));
   }
 
   /** Returns the indexes of the legs that are stays in the air. */
@@ -240,7 +283,7 @@ public record Sortie(
               nextPieces.set(i, piece.leg < stay ? piece : lengthened(piece, byUs));
             }
           }
-          return new Sortie(text, origin, assumptions, nextLegs, nextPieces, changes);
+          return new Sortie(text, origin, assumptions, nextLegs, nextPieces, changes, movedStays);
         });
   }
 

@@ -13,9 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -25,6 +23,9 @@ import java.util.stream.LongStream;
  * <p>The route is compared with the {@link KnownTraffic}. A wait or a level is proposed only if it
  * meets nothing there, and if the planner's rules permit it as a move of the retimed flight. If it
  * amends a broad flight, the new blocks must not create a conflict either.
+ *
+ * <p>If nothing clears the flight, it may go on meeting the own flights that it meets as planned,
+ * but only in climbs and descents; see {@link OwnPair}.
  *
  * <p>This class is not thread-safe.
  */
@@ -78,6 +79,7 @@ public final class TakeOffCheck {
   private final PlanningProblem<NoticeRef> problem;
   private final Knowledge knowledge;
   private final Predicate<NoticeRef> counts;
+  private final boolean toleratesOwn;
 
   /**
    * Prepares the check of one flight.
@@ -89,7 +91,7 @@ public final class TakeOffCheck {
    */
   public TakeOffCheck(
       Departure departure, Option now, PlanningProblem<NoticeRef> rules, Knowledge knowledge) {
-    this(departure, now, rules, knowledge, _ -> true);
+    this(departure, now, rules, knowledge, _ -> true, /* toleratesOwn= */ false);
   }
 
   private TakeOffCheck(
@@ -97,28 +99,19 @@ public final class TakeOffCheck {
       Option now,
       PlanningProblem<NoticeRef> rules,
       Knowledge knowledge,
-      Predicate<NoticeRef> counts) {
+      Predicate<NoticeRef> counts, boolean toleratesOwn) {
     id = knowledge.flight.ref();
     this.departure = departure;
     this.now = now;
     this.knowledge = knowledge;
     this.counts = counts;
+    this.toleratesOwn = toleratesOwn;
     // The flight is on the ground, so the planner must not take it to be under way.
     long beforeStartUs = GridBlocks.spanOf(now.airspace().flown().volumes()).startUs() - 1;
-    Set<NoticeRef> exempt =
-        knowledge
-            .traffic
-            .ownFlights()
-            .filter(knowledge.flight::isExemptFrom)
-            .map(FlownFlight::ref)
-            .collect(Collectors.toSet());
     problem =
         new PlanningProblem<>(
-            rules.own().stream()
-                .filter(
-                    it -> it.id().equals(id) || (counts.test(it.id()) && !exempt.contains(it.id())))
-                .map(each -> each.id().equals(id) ? retimed(each, now) : each)
-                .toList(),
+            // The known traffic covers the party's other flights.
+            rules.own().stream().filter(it -> it.id().equals(id)).map(each -> retimed(each, now)).toList(),
             rules.others().stream().filter(each -> counts.test(each.id())).toList(),
             rules.minima(),
             rules.limits(),
@@ -139,6 +132,61 @@ public final class TakeOffCheck {
 
   /** Checks a take-off now, and searches for a wait and a level if anything is in its way. */
   public Answer answer() {
+    Answer clearOfAll = search();
+    if (clearOfAll.outcome != Outcome.NO_MOVE) {
+      return clearOfAll;
+    }
+    Answer tolerant = toleratingOwnFlights().search();
+    return tolerant.outcome == Outcome.NO_MOVE || tolerant.outcome == Outcome.NOT_KNOWN ? clearOfAll : tolerant;
+  }
+
+  /** Returns this check without the meetings that {@link #ownMeetingsOf} leaves to a controller. */
+  public TakeOffCheck toleratingOwnFlights() {
+    return new TakeOffCheck(departure, now, problem, knowledge, counts, /* toleratesOwn= */ true);
+  }
+
+  /**
+   * Returns the own flights that an option meets only in climbs and descents, and that the flight
+   * also meets as planned.
+   */
+  public List<FlownFlight> ownMeetingsOf(Option option) {
+    FlownFlight planned = knowledge.flight.with(departure.airspace(), Timing.DECLARED);
+    FlownFlight retimed = planned.with(option.airspace());
+    long nowUs = knowledge.traffic.nowUs();
+    return knowledge.traffic.ownFlights()
+        .filter(other -> !planned.isExemptFrom(other) && new OwnPair(planned, other).meets(0))
+        .filter(other -> new OwnPair(retimed, other).meets(nowUs))
+        .filter(other -> new OwnPair(retimed, other).keepsEssentialsApart(nowUs))
+        .toList();
+  }
+
+  /**
+   * Returns the first whole minute within an hour at which a take-off meets nothing that is known.
+   * It disregards the limits of a move, and the traffic there may have {@linkplain #gapsOf gaps}.
+   */
+  public Optional<Option> findLaterTime() {
+    var flight = knowledge.flight.with(FlightAirspace.exact(now.airspace().flown()), Timing.DECLARED);
+    var comparison = knowledge.traffic.compare(flight, FlightDelay.DELAY_MAX_US, each -> each.kind().isObstacle());
+    return LongStream.iterate(firstWaitUs(), us -> us <= now.takeOffUs() + FlightDelay.DELAY_MAX_US, us -> us + MINUTE_US)
+        .filter(us -> comparison.findingsAfter(us - now.takeOffUs()).isEmpty())
+        .mapToObj(this::laterOption)
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  /** Returns the flight at a later time, provided that {@link #findLaterTime} could offer it. */
+  public Optional<Option> laterOption(long takeOffUs) {
+    return departure
+        .at(takeOffUs, 0)
+        .filter(_ -> takeOffUs > now.takeOffUs() && !problem.own().getFirst().timeLocked())
+        .filter(option -> obstaclesOf(option).isEmpty() && !addsConflictOfBlocks(option));
+  }
+
+  private long firstWaitUs() {
+    return MINUTE_US * Math.ceilDiv(now.takeOffUs() + MINUTE_US / 2, MINUTE_US);
+  }
+
+  private Answer search() {
     List<Finding> inTheWay = obstaclesOf(now);
     boolean isKnown = isKnown(now);
     if (inTheWay.isEmpty()) {
@@ -180,7 +228,7 @@ public final class TakeOffCheck {
 
   /** Returns this check against only some of the flights. */
   public TakeOffCheck among(Predicate<NoticeRef> selected) {
-    return new TakeOffCheck(departure, now, problem, knowledge, counts.and(selected));
+    return new TakeOffCheck(departure, now, problem, knowledge, counts.and(selected), toleratesOwn);
   }
 
   /** Returns whether a wait is short, discloses nothing, or avoids a level of last resort. */
@@ -195,10 +243,9 @@ public final class TakeOffCheck {
    * broad flight, it is extended until the blocks are clear too, provided that the limit allows it.
    */
   private Optional<Option> findShortestWait() {
-    long firstUs = MINUTE_US * Math.ceilDiv(now.takeOffUs() + MINUTE_US / 2, MINUTE_US);
     long lastUs = now.takeOffUs() + Math.min(problem.limits().limitUs(), FlightDelay.DELAY_MAX_US);
     Optional<Option> shortest = Optional.empty();
-    for (long us = firstUs; us <= lastUs; us += MINUTE_US) {
+    for (long us = firstWaitUs(); us <= lastUs; us += MINUTE_US) {
       Optional<Option> wait = freeOption(us, 0);
       if (wait.isPresent() && conflictsOfAmendedBlocks(wait.get()).isEmpty()) {
         return wait;
@@ -277,10 +324,16 @@ public final class TakeOffCheck {
 
   /** Returns what is in the way of an option's route, without searching for a move. */
   public List<Finding> obstaclesOf(Option option) {
-    return find(FlightAirspace.exact(option.airspace().flown()), each -> each.kind().isObstacle());
+    List<Finding> found = find(FlightAirspace.exact(option.airspace().flown()), each -> each.kind().isObstacle());
+    if (!toleratesOwn || found.stream().noneMatch(each -> each.kind() == Kind.OWN_FLIGHT)) {
+      return found;
+    }
+    List<NoticeRef> tolerated = ownMeetingsOf(option).stream().map(FlownFlight::ref).toList();
+    return found.stream().filter(each -> each.kind() != Kind.OWN_FLIGHT || !tolerated.contains(each.source().flight())).toList();
   }
 
-  private boolean isKnown(Option option) {
+  /** Returns whether everything that could be in the way of an option is known. */
+  public boolean isKnown(Option option) {
     return knowledge.isComplete && gapsOf(option).isEmpty();
   }
 

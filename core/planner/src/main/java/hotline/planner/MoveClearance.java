@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Checks what a move needs beyond free airspace at its end: an airborne flight needs a clear way to
- * its new level, a block that is moved in time needs a gap to other flights, and a flight that
+ * its new level, a block that is moved in time needs a gap to other parties' flights, and a flight that
  * climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level to its
  * party's other flights.
  *
@@ -39,28 +39,18 @@ final class MoveClearance<K> {
             .map(Rejection::reason);
   }
 
-  /** Returns whether a move in time clears another flight, but by less than the gap. */
+  /** Returns whether a move in time clears another party's flight, but by less than the gap. */
   boolean leavesNoGap(OwnFlight<K> flight, Displacement move) {
     if (move.us() == 0
         || !flight.constraints().usableMovesOnly()
         || hasOnlyPaths(flight.declared())) {
       return false;
     }
-    OwnGeometry raised = ownGeometryOf(flight).afterChangeOf(move.feet()).orElseThrow();
-    List<K> group = problem.groupOf(flight.id());
-    boolean followsPath = hasOnlyPaths(flight.volumes());
-    for (Map.Entry<K, FlightGeometry> other : presentGeometries().entrySet()) {
-      boolean isOwnParty = ownById.containsKey(other.getKey());
-      FlightGeometry own = raised.towards(isOwnParty);
-      if (!group.contains(other.getKey())
-          && !problem.mayMeet().test(flight.id(), other.getKey())
-          && !(isOwnParty && followsPath)
-          && comesWithin(GAP_US, own, move.us(), other.getValue())
-          && !comesWithin(0, own, move.us(), other.getValue())) {
-        return true;
-      }
-    }
-    return false;
+    FlightGeometry own = ownGeometryOf(flight).afterChangeOf(move.feet()).orElseThrow().declared();
+    return presentGeometries().entrySet().stream()
+        .filter(other -> !ownById.containsKey(other.getKey()))
+        .map(Map.Entry::getValue)
+        .anyMatch(other -> comesWithin(GAP_US, own, move.us(), other) && !comesWithin(0, own, move.us(), other));
   }
 
   private static boolean hasOnlyPaths(List<FlightVolume> volumes) {

@@ -71,7 +71,7 @@ final class MoveValidator {
         if (group.contains(other.id())
             ? !flight.move().equals(other.move())
             : !problem.mayMeet().test(flight.id(), other.id())
-                && createsOrWorsensConflict(flight, other)) {
+                && createsOrWorsensConflict(flight, other, problem.nowUs())) {
           Obstacle reason = other.isOwnParty() ? Obstacle.OWN_FLIGHTS : Obstacle.OTHER_FLIGHTS;
           rejections.add(new Rejection<>(flight.id(), reason, other.id()));
         }
@@ -82,7 +82,7 @@ final class MoveValidator {
   }
 
   /** Returns whether the moves create a conflict, or may worsen one between own flights. */
-  private static boolean createsOrWorsensConflict(MovedFlight<?> flight, MovedFlight<?> other) {
+  private static boolean createsOrWorsensConflict(MovedFlight<?> flight, MovedFlight<?> other, long nowUs) {
     boolean isOwnParty = other.isOwnParty();
     if (!flight.after().towards(isOwnParty).conflictsWith(other.after().flown())) {
       return false;
@@ -94,9 +94,7 @@ final class MoveValidator {
       return false;
     }
     if (flight.before().isRebuilt() || other.before().isRebuilt()) {
-      return flight.move().us() != other.move().us()
-          || !RebuiltPair.keepsConflictAsItIs(
-              flight.before(), flight.move().feet(), other.before(), other.move().feet());
+      return !RebuiltPair.mayMeetAfter(flight.before(), flight.move(), other.before(), other.move(), nowUs);
     }
     if (flight.move().equals(other.move())) {
       return false;

@@ -15,6 +15,8 @@ final class OwnFlightMargins {
   /** The cost that is added to a move for each margin that it infringes. */
   private static final long LOST_MARGIN_COST = 30;
 
+  private static final int PASSES_MAX = 20;
+
   private final SearchSpace<?> space;
   private final EjectionChainSearch search;
 
@@ -24,11 +26,12 @@ final class OwnFlightMargins {
   }
 
   /**
-   * Revises one flight at a time until none has a better move. This terminates because every
-   * revision lowers the sum of the scores and the costs of lost margins.
+   * Revises one flight at a time until none has a better move. The passes are bounded, because the
+   * margin of two sorties depends on their levels, so that revisions can undo each other.
    */
   void reviseAll() {
-    for (boolean isRevised = true; isRevised; ) {
+    boolean isRevised = true;
+    for (int pass = 0; isRevised && pass < PASSES_MAX; pass++) {
       isRevised = false;
       for (int flight = 0; flight < space.groupCount(); flight++) {
         isRevised |= revise(flight);

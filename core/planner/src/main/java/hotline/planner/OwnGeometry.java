@@ -21,6 +21,7 @@ final class OwnGeometry {
   private final FlightGeometry flown;
   private final FlightGeometry declared;
   private final Map<Long, Optional<OwnGeometry>> geometryByChange = new HashMap<>();
+  private @Nullable OwnGeometry essential;
 
   private OwnGeometry(Rebuilder.Shape shape, @Nullable Rebuilder rebuilder, AgreedMinima minima) {
     this.shape = shape;
@@ -34,13 +35,14 @@ final class OwnGeometry {
   }
 
   static OwnGeometry of(OwnFlight<?> flight, AgreedMinima minima) {
-    return new OwnGeometry(
-        new Rebuilder.Shape(flight.volumes(), flight.declared()), flight.rebuilder(), minima);
+    Rebuilder rebuilder = flight.rebuilder();
+    List<FlightVolume> essential = rebuilder == null ? flight.volumes() : rebuilder.essentialVolumes();
+    return new OwnGeometry(new Rebuilder.Shape(flight.volumes(), flight.declared(), essential), rebuilder, minima);
   }
 
   /** Returns the geometry of an exact flight that keeps its shape. */
   static OwnGeometry of(List<FlightVolume> volumes, AgreedMinima minima) {
-    return new OwnGeometry(new Rebuilder.Shape(volumes, volumes), null, minima);
+    return new OwnGeometry(new Rebuilder.Shape(volumes, volumes, volumes), null, minima);
   }
 
   /** Returns the volumes as they are flown. */
@@ -50,6 +52,14 @@ final class OwnGeometry {
 
   FlightGeometry flown() {
     return flown;
+  }
+
+  /** Returns the geometry of the {@linkplain Rebuilder#essentialVolumes essential volumes}. */
+  OwnGeometry essential() {
+    if (essential == null) {
+      essential = shape.essential().equals(shape.volumes()) ? this : of(shape.essential(), minima);
+    }
+    return essential;
   }
 
   FlightGeometry declared() {
@@ -96,7 +106,7 @@ final class OwnGeometry {
     return new OwnGeometry(
         new Rebuilder.Shape(
             MoveValidator.applyMove(shape.volumes(), move),
-            MoveValidator.applyMove(shape.declared(), move)),
+            MoveValidator.applyMove(shape.declared(), move), MoveValidator.applyMove(shape.essential(), move)),
         null,
         minima);
   }

@@ -8,8 +8,20 @@ import java.util.Optional;
  * climb from the ground becomes longer. A change of time still shifts all volumes alike.
  */
 public interface Rebuilder {
-  /** The {@link OwnFlight#volumes} and {@link OwnFlight#declared} volumes at another level. */
-  record Shape(List<FlightVolume> volumes, List<FlightVolume> declared) {}
+  /**
+   * A flight at one level.
+   *
+   * @param volumes see {@link OwnFlight#volumes}
+   * @param declared see {@link OwnFlight#declared}
+   * @param essential see {@link #essentialVolumes}
+   */
+  record Shape(List<FlightVolume> volumes, List<FlightVolume> declared, List<FlightVolume> essential) {}
+
+  /**
+   * Returns the volumes that must stay clear even of an own flight with which this one already
+   * conflicts: its level legs, its stays and its runway times. There is at least one.
+   */
+  List<FlightVolume> essentialVolumes();
 
   /** Returns the flight after a change of level, or empty if that change is impossible. */
   Optional<Shape> afterChangeOf(long feet);

@@ -1,5 +1,6 @@
 package hotline.planner;
 
+import java.util.function.UnaryOperator;
 import hotline.airspace.Footprint;
 import hotline.airspace.Volume;
 import java.util.ArrayList;
@@ -15,12 +16,20 @@ import java.util.stream.Collectors;
  * conflicts depend on both levels, and not only on the difference, so there is a {@link
  * ConflictTable} for each level of the other flight. The tables are computed on first use.
  *
+ * <p>Flights that are clear of each other must stay so. Flights that already conflict, like two
+ * sorties that share a base, need only keep their {@linkplain Rebuilder#essentialVolumes essential
+ * volumes} apart. Their party separates their climbs and descents by its own means.
+ *
  * <p>This class is not thread-safe.
  */
 final class RebuiltPair {
   private record Levels(int first, int second) {}
 
   private record Meeting(FlightVolume first, FlightVolume second) {
+    long endUs() {
+      return Math.min(first.volume().times().endUs(), second.volume().times().endUs());
+    }
+
     List<Footprint> footprints() {
       return List.of(first.volume().footprint(), second.volume().footprint());
     }
@@ -31,6 +40,7 @@ final class RebuiltPair {
   private final MoveGrid firstGrid;
   private final MoveGrid secondGrid;
   private final MoveGrid relativeTimes;
+  private final boolean alreadyConflict;
   private final Map<Levels, ConflictTable> rowByLevels = new HashMap<>();
   private final Map<Integer, ConflictTable> tablesOfFirst = new HashMap<>();
   private final Map<Integer, ConflictTable> tablesOfSecond = new HashMap<>();
@@ -41,6 +51,7 @@ final class RebuiltPair {
     this.firstGrid = firstGrid;
     this.secondGrid = secondGrid;
     relativeTimes = firstGrid.relativeTo(secondGrid).withoutLevels();
+    alreadyConflict = alreadyConflict(first.geometry(), second.geometry(), first.nowUs());
   }
 
   /** Returns the first flight's forbidden relative moves while the second is at a level step. */
@@ -77,9 +88,11 @@ final class RebuiltPair {
         || !one.flown().mayConflictWith(other.flown(), relativeTimes)) {
       return ConflictTable.EMPTY;
     }
-    ConflictTable row = ConflictTable.of(one.flown(), other.flown(), relativeTimes, false);
+    ConflictTable row = alreadyConflict
+        ? ConflictTable.of(one.essential().flown(), other.essential().flown(), relativeTimes, false)
+        : ConflictTable.of(one.flown(), other.flown(), relativeTimes, false);
     if (!row.isConflictAt(0, 0)
-        || !keepsConflictAsItIs(first.geometry(), firstFeet, second.geometry(), secondFeet)) {
+        || !keepsConflictAsItIs(first.geometry(), firstFeet, second.geometry(), secondFeet, alreadyConflict)) {
       return row;
     }
     BitSet cells = row.conflictingCells(relativeTimes);
@@ -87,19 +100,32 @@ final class RebuiltPair {
     return ConflictTable.of(cells, relativeTimes);
   }
 
+  /** Returns whether two flights have a conflict that is not over. */
+  private static boolean alreadyConflict(OwnGeometry first, OwnGeometry second, long nowUs) {
+    return first.flown().conflictsWith(second.flown())
+        && meetingsOf(first, second).stream().anyMatch(each -> each.endUs() > nowUs);
+  }
+
+  /** Returns whether two flights that conflict after their moves may make them nevertheless. */
+  static boolean mayMeetAfter(OwnGeometry first, Displacement firstMove, OwnGeometry second, Displacement secondMove, long nowUs) {
+    boolean alreadyConflict = alreadyConflict(first, second, nowUs);
+    return (alreadyConflict && !first.after(firstMove).essential().flown().conflictsWith(second.after(secondMove).essential().flown()))
+        || (firstMove.us() == secondMove.us() && keepsConflictAsItIs(first, firstMove.feet(), second, secondMove.feet(), alreadyConflict));
+  }
+
   /**
    * Returns whether two flights that make the same change of time still conflict only as they do
-   * now, like two sorties that share a base. Their party separates them by its own means. They may
-   * therefore meet in no further place, and where they meet, a level may change only if both change
-   * alike. A climb or a descent may lead to another level.
+   * now. They may meet in no further place, and where they meet, a level may change only if both
+   * change alike.
    */
-  static boolean keepsConflictAsItIs(
-      OwnGeometry first, long firstFeet, OwnGeometry second, long secondFeet) {
+  private static boolean keepsConflictAsItIs(
+      OwnGeometry first, long firstFeet, OwnGeometry second, long secondFeet, boolean essentialOnly) {
+    UnaryOperator<OwnGeometry> compared = each -> essentialOnly ? each.essential() : each;
     Set<List<Footprint>> places =
-        meetingsOf(first, second).stream().map(Meeting::footprints).collect(Collectors.toSet());
+        meetingsOf(compared.apply(first), compared.apply(second)).stream().map(Meeting::footprints).collect(Collectors.toSet());
     return meetingsOf(
-            first.afterChangeOf(firstFeet).orElseThrow(),
-            second.afterChangeOf(secondFeet).orElseThrow())
+            compared.apply(first.afterChangeOf(firstFeet).orElseThrow()),
+            compared.apply(second.afterChangeOf(secondFeet).orElseThrow()))
         .stream()
         .allMatch(each ->
             places.contains(each.footprints())

@@ -102,7 +102,7 @@ final class SortieStore {
     /** Returns the legs, or empty if they are damaged. */
     Optional<Sortie> decode() {
       return digest.equals(digestOf(legs))
-          ? Optional.of(JSON.readValue(legs, Sortie.class))
+          ? Optional.of(read(legs))
           : Optional.empty();
     }
   }
@@ -119,6 +119,13 @@ final class SortieStore {
             notice.entity().bytes(),
             notice.version())
         .filter(stored -> !stored.legs().isEmpty());
+  }
+
+  private static Sortie read(String legs) {
+    var members = (ObjectNode) JSON.readTree(legs);
+    // Release 0.9.0 wrote no such member.
+    members.putIfAbsent("movedStays", members.arrayNode());
+    return JSON.treeToValue(members, Sortie.class);
   }
 
   private static String digestOf(String legs) {

@@ -52,6 +52,7 @@ public final class FlownFlights {
   private final PrivateStore store;
   private final NoticeService notices;
   private final MeasuredDelays delays;
+  private final Supplier<TrafficPicture> traffic;
   private volatile Map<NoticeRef, Prepared> prepared = Map.of();
 
   public FlownFlights(
@@ -62,6 +63,7 @@ public final class FlownFlights {
     this.context = context;
     this.store = store;
     this.notices = notices;
+    this.traffic = traffic;
     delays = new MeasuredDelays(context, store, notices, traffic);
   }
 
@@ -111,7 +113,12 @@ public final class FlownFlights {
 
   /** Returns the recorded flights that may still be flown; see {@link #including}. */
   List<FlownFlight> recorded(Terms terms) {
-    return including(Set.of(), terms);
+    return including(Set.of(), terms).stream().flatMap(each -> unflownPartOf(each).stream()).toList();
+  }
+
+  /** Returns a flight without the legs that a landing has freed, or empty if none is left. */
+  Optional<FlownFlight> unflownPartOf(FlownFlight flight) {
+    return Landings.unflownPartOf(flight, 1 + store.aircraftIdentifiers().membersOf(flight.id()).size(), traffic.get().flights().strips());
   }
 
   /**

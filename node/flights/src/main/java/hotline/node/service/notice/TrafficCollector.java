@@ -222,7 +222,7 @@ public final class TrafficCollector {
   private void addOwnFlights(Terms terms, List<Entry> entries) {
     Map<NoticeRef, Extents> lost = flown.extentsByNotice();
     for (FlownFlight each : flown.including(lost.keySet(), terms)) {
-      entries.add(new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), each));
+      flown.unflownPartOf(each).ifPresent(rest -> entries.add(new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), rest)));
       lost.remove(each.ref());
     }
     lost.forEach((ref, extents) ->

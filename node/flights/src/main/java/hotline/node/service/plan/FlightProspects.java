@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.flight.OwnPair;
 import hotline.airspace.Datum;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.Nearby;
@@ -93,6 +94,10 @@ final class FlightProspects {
   private long delayMaxUs() {
     return Math.max(DELAY_MAX_US, 2 * terms.planning().timeLimitUs());
   }
+
+  KnownTraffic traffic() {
+ return traffic;
+}
 
   long takeOffUs() {
     return Departure.of(flight.airspace(), flight.readAtUs()).plannedUs();
@@ -213,7 +218,10 @@ final class FlightProspects {
     return comparisonOf(Displacement.NONE).contactsAfter(0).map(Contact::finding);
   }
 
-  /** Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. */
+  /**
+   * Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. For a
+   * conflict between a sortie and another own flight, {@link OwnPair} decides instead of the length.
+   */
   boolean isImprovedBy(Displacement move) {
     Map<KnownTraffic.Finding, Long> before = durationsUsAfter(Displacement.NONE);
     Map<KnownTraffic.Finding, Long> after = durationsUsAfter(move);
@@ -222,7 +230,17 @@ final class FlightProspects {
             .allMatch(it ->
                 before.containsKey(it.getKey())
                     && (it.getKey().kind() == Kind.KEEP_OUT
-                        || it.getValue() <= before.get(it.getKey())));
+                        || keepsOwnSortieApart(it.getKey(), move).orElse(it.getValue() <= before.get(it.getKey()))));
+  }
+
+  /** Applies the rule of {@link OwnPair}, or returns empty if the finding is not such a pair. */
+  private Optional<Boolean> keepsOwnSortieApart(KnownTraffic.Finding finding, Displacement move) {
+    FlownFlight moved = flight.flown().with(after(move).orElseThrow());
+    return traffic.ownFlights()
+        .filter(other -> finding.kind() == Kind.OWN_FLIGHT && other.ref().equals(finding.source().notice()))
+        .filter(other -> Stream.of(moved, other).anyMatch(it -> it.airspace().flown().sortie() != null))
+        .findFirst()
+        .map(other -> new OwnPair(moved, other).mayReplace(new OwnPair(flight.flown(), other), traffic.nowUs()));
   }
 
   private static long countSources(Map<KnownTraffic.Finding, Long> findings) {

@@ -1,5 +1,12 @@
 package hotline.node.service.plan;
 
+import java.util.Objects;
+import java.util.LinkedHashMap;
+import java.time.temporal.ChronoUnit;
+import hotline.node.message.PlaceText;
+import hotline.flight.OwnPair;
+import hotline.node.base.Micros;
+import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
@@ -45,8 +52,43 @@ final class MoveCautions {
           .ifPresent(it ->
               cautions.addAll(node.dangers().cautionsFor(flight.flown().with(it), survey.terms())));
     });
+    cautions.addAll(describeMeetings(flightsAfter(moves, survey), survey.traffic(), node));
     cautions.addFirst(node.traffic().name("plan.caution.remains", remaining.stream()));
     return cautions.stream().filter(each -> !each.isEmpty()).distinct().toList();
+  }
+
+  /** Returns the flights as they are after their moves. */
+  static Map<NoticeRef, FlownFlight> flightsAfter(Map<NoticeRef, Displacement> moves, TrafficSurvey survey) {
+    Map<NoticeRef, FlownFlight> moved = new LinkedHashMap<>();
+    moves.forEach((ref, move) -> {
+      MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
+      flight.after(move).ifPresent(it -> moved.put(ref, flight.flown().with(it)));
+    });
+    return moved;
+  }
+
+  /** Names each new place at which a moved flight meets another flight of this party. */
+  static List<Sentence> describeMeetings(Map<NoticeRef, FlownFlight> moved, KnownTraffic traffic, TrafficSurvey.Factory node) {
+    Map<NoticeRef, FlownFlight> others = new LinkedHashMap<>();
+    traffic.ownFlights().forEach(each -> others.put(each.ref(), each));
+    List<Sentence> cautions = new ArrayList<>();
+    moved.forEach((ref, after) -> {
+      // A draft is not part of the traffic, and a pair is named only once.
+      FlownFlight before = Objects.requireNonNullElse(others.remove(ref), after);
+      for (FlownFlight other : others.values()) {
+        if (!after.isExemptFrom(other)) {
+          new OwnPair(after, moved.getOrDefault(other.ref(), other))
+              .meetingsBeyond(new OwnPair(before, other), traffic.nowUs())
+              .forEach(each -> cautions.add(Sentence.of("plan.caution.meets", nameOf(ref, node), nameOf(other.ref(), node),
+                  PlaceText.describePosition(each.place(), node.context().terms()).text(), Micros.toInstant(each.startUs()).truncatedTo(ChronoUnit.MINUTES))));
+        }
+      }
+    });
+    return cautions;
+  }
+
+  static Sentence nameOf(NoticeRef flight, TrafficSurvey.Factory node) {
+    return node.traffic().nameOf(KnownTraffic.Source.of(node.context().party(), flight));
   }
 
   /** Says that a flight moves without those that it is meant to meet, if its findings have any. */
@@ -63,7 +105,6 @@ final class MoveCautions {
         ? Sentence.EMPTY
         : Sentence.of(
             "plan.caution.separates",
-            node.traffic().nameOf(KnownTraffic.Source.of(node.context().party(), flight)),
-            Sentence.join(", ", partners));
+            nameOf(flight, node), Sentence.join(", ", partners));
   }
 }

@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import java.util.Map;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -15,7 +16,6 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
@@ -116,6 +116,7 @@ public final class OutlookService implements OutlookApi {
                     : List.of(
                         MoveCautions.describeSeparation(
                             flight.ref(), prospects.presentFindings(), node)),
+                MoveCautions.describeMeetings(Map.of(flight.ref(), flight.flown().with(moved)), prospects.traffic(), node),
                 node.dangers().cautionsFor(flight.flown().with(moved), terms))
             .flatMap(List::stream)
             .filter(each -> !each.isEmpty())
@@ -239,15 +240,6 @@ public final class OutlookService implements OutlookApi {
   /** Asks only about the airspace that the amendment would declare, because no move is searched. */
   private void enquireAround(MovableFlight flight, FlightAirspace moved) {
     node.newSurvey(false)
-        .addFlightRetryingOnRateLimit(
-            new MovableFlight(
-                flight.flown().with(moved),
-                flight.notice(),
-                Displacement.NONE,
-                FlightLocks.BOTH,
-                flight.entered(),
-                false,
-                flight.readAtUs(),
-                false));
+        .addFlightRetryingOnRateLimit(flight.fixedAt(moved));
   }
 }

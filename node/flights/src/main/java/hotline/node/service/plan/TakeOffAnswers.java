@@ -89,7 +89,7 @@ final class TakeOffAnswers {
     TakeOffCheck.Answer answer = check.answer();
     List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
     switch (answer.outcome()) {
-      case NO_KNOWN_CONFLICT -> reasons.add(Sentence.of("take-off.why.clear"));
+      case NO_KNOWN_CONFLICT -> reasons.add(Sentence.of(check.obstaclesOf(survey.now).isEmpty() ? "take-off.why.clear" : "take-off.why.only-own"));
       case NOT_KNOWN -> reasons.addAll(survey.describeGaps(check));
       case NO_MOVE -> reasons.add(Sentence.of("take-off.why.no-move"));
       case WAIT, OTHER_LEVEL -> {}
@@ -106,13 +106,20 @@ final class TakeOffAnswers {
       cautions.add(Sentence.of("take-off.why.linked", references));
     }
     List<TakeOffOption> options = new ArrayList<>();
-    for (Candidate each : candidatesOf(survey, check, answer)) {
+    List<Candidate> candidates = candidatesOf(survey, check, answer);
+    if (answer.outcome() == Outcome.NO_MOVE && survey.followers.isEmpty()) {
+      addLaterTime(survey, candidates, reasons);
+    }
+    for (Candidate each : candidates) {
       Option option = each.option();
       if (!isAcceptedByRecord(survey, each)) {
         cautions.add(Sentence.of("take-off.caution.refused", each.words()));
       } else if (survey.followers.isEmpty() || !option.amends()) {
-        if (answer.outcome() == Outcome.NO_MOVE && each.choice() == TakeOffChoice.WAIT) {
+        if (answer.outcome() == Outcome.NO_MOVE && each.choice() == TakeOffChoice.WAIT && !check.obstaclesOf(option).isEmpty()) {
           cautions.add(Sentence.of("take-off.caution.behind", each.words()));
+        } else if (answer.outcome() != Outcome.NO_MOVE && !check.ownMeetingsOf(option).isEmpty()) {
+          cautions.addAll(survey.describeOwnMeetings(check, option));
+          cautions.addAll(survey.describeNewPlaces(option));
         }
         cautions.addAll(cautionsFor(survey, check, each));
         cautions.add(survey.describeSeparation(option));
@@ -136,6 +143,20 @@ final class TakeOffAnswers {
         List.copyOf(reasons),
         cautions.stream().distinct().toList(),
         List.copyOf(options));
+  }
+
+  /** Adds the next time beyond the limits that has no known conflict, from the stored answers. */
+  private static void addLaterTime(TakeOffSurvey survey, List<Candidate> candidates, List<Sentence> reasons) {
+    TakeOffCheck check = survey.newCheckOfNextHour();
+    check.findLaterTime().ifPresentOrElse(
+        later -> {
+          reasons.add(Sentence.of(check.isKnown(later) ? "take-off.why.later" : "take-off.why.later-not-known", minuteOf(later)));
+          // A wait behind the flights in the air is shorter, and an answer offers only one wait.
+ if (candidates.stream().noneMatch(each -> each.choice() == TakeOffChoice.WAIT)) {
+            candidates.addFirst(new Candidate(TakeOffChoice.WAIT, later, Sentence.of("take-off.do.wait", minuteOf(later))));
+          }
+        },
+        () -> reasons.add(Sentence.of("take-off.why.no-later")));
   }
 
   private static List<Sentence> firstFew(List<Sentence> obstacles) {

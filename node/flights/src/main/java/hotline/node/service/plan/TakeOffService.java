@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import java.util.function.Predicate;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -270,6 +271,7 @@ public final class TakeOffService implements Closeable {
     TakeOffOption chosen =
         shown.options().stream()
             .filter(each -> each.choice() == request.choice())
+            
             .findFirst()
             .orElseThrow(TakeOffService::notOffered);
     TakeOffSurvey survey = surveyOf(flight);
@@ -305,16 +307,19 @@ public final class TakeOffService implements Closeable {
   private static Optional<Departure.Option> confirm(
       TakeOffAnswer shown, TakeOffOption chosen, TakeOffSurvey survey, TakeOffCheck check) {
     Optional<Departure.Option> option;
+    Predicate<Departure.Option> wasAnnounced = each -> shown.cautions().containsAll(survey.describeOwnMeetings(check, each));
     if (chosen.choice() == TakeOffChoice.WAIT) {
+      long atUs = Micros.fromInstant(chosen.at());
       option =
-          (shown.result() == TakeOffResult.NO_MOVE ? check.behind(survey::isFlying) : check)
-              .freeOption(Micros.fromInstant(chosen.at()), 0)
+          (shown.result() == TakeOffResult.NO_MOVE
+                  ? check.behind(survey::isFlying).freeOption(atUs, 0).filter(_ -> shown.cautions().contains(Sentence.of("take-off.caution.behind", chosen.words()))).or(() -> survey.confirmLaterTime(atUs))
+                  : check.toleratingOwnFlights().freeOption(atUs, 0).filter(wasAnnounced))
               .filter(each -> each.takeOffUs() > survey.now.takeOffUs());
     } else if (chosen.choice() == TakeOffChoice.NOW
         && shown.result() != TakeOffResult.NO_KNOWN_CONFLICT) {
       option = Optional.of(survey.now);
     } else {
-      option = check.freeOption(survey.now.takeOffUs(), chosen.feet());
+      option = check.toleratingOwnFlights().freeOption(survey.now.takeOffUs(), chosen.feet()).filter(wasAnnounced);
     }
     // The officer must have been warned before blocks change, and linked flights move together.
     boolean mayAmend =

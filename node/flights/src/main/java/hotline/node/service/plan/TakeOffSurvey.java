@@ -1,5 +1,7 @@
 package hotline.node.service.plan;
 
+import hotline.flight.FlightDelay;
+import hotline.flight.GridBlocks;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusedException;
 import hotline.flight.Departure;
@@ -130,12 +132,47 @@ final class TakeOffSurvey {
   /** Returns the check against everything that is known at present. */
   TakeOffCheck newCheck() {
     PlanningProblem<NoticeRef> rules = survey.toPlanningProblemForSearch(ownExtents);
-    return new TakeOffCheck(
-        departure,
-        now,
-        rules,
-        new TakeOffCheck.Knowledge(
-            survey.traffic(),
+    return checkAgainst(survey.traffic(), rules);
+  }
+
+  /** Returns the check against everything that is known about the take-offs of the next hour. */
+  TakeOffCheck newCheckOfNextHour() {
+    Extents reach =
+        Extents.enclosingWithMinima(now.airspace().declared(), terms.minima(), terms.granularity())
+            .widenedForShifts(0, FlightDelay.DELAY_MAX_US + GridBlocks.PERIOD_STEP_US, terms.granularity());
+    return checkAgainst(node.traffic().within(reach.list(), terms), survey.toPlanningProblemForSearch(ownExtents));
+  }
+
+  /**
+   * Returns the flight at a time beyond the limits, if it is known to be clear there. Like the
+   * board, this asks only about the airspace that the amendment would declare.
+   */
+  Optional<Departure.Option> confirmLaterTime(long takeOffUs) {
+    Departure.Option option = newCheckOfNextHour().laterOption(takeOffUs).orElse(null);
+    if (option == null) {
+      return Optional.empty();
+    }
+    if (option.amends()) {
+      node.newSurvey(false).addFlightRetryingOnRateLimit(retimed.fixedAt(option.airspace()));
+    }
+    TakeOffCheck check = newCheckOfNextHour();
+    return check.laterOption(takeOffUs).filter(check::isKnown);
+  }
+
+  /** Names the own flights that an option meets in a climb or descent. */
+  List<Sentence> describeOwnMeetings(TakeOffCheck check, Departure.Option option) {
+    return check.ownMeetingsOf(option).stream()
+        .map(each -> Sentence.of("take-off.caution.own", MoveCautions.nameOf(each.ref(), node)))
+        .toList();
+  }
+
+  /** Names each place at which an option newly meets an own flight. */
+  List<Sentence> describeNewPlaces(Departure.Option option) {
+    return MoveCautions.describeMeetings(Map.of(retimed.ref(), retimed.flown().with(option.airspace())), survey.traffic(), node);
+  }
+
+  private TakeOffCheck checkAgainst(KnownTraffic traffic, PlanningProblem<NoticeRef> rules) {
+    return new TakeOffCheck(departure, now, rules, new TakeOffCheck.Knowledge(traffic,
             retimed.flown(),
             gaps.isEmpty(),
             survey.levels().checkOf(retimed.ref()).changesToOwnLevels()));
@@ -155,7 +192,7 @@ final class TakeOffSurvey {
    */
   boolean isClearOfEarlierEntries(TakeOffCheck check) {
     return gaps.isEmpty()
-        && Stream.concat(check.obstaclesOf(now).stream(), check.gapsOf(now).stream())
+        && Stream.concat(check.toleratingOwnFlights().obstaclesOf(now).stream(), check.gapsOf(now).stream())
             .allMatch(each ->
                 each.source().notice() != null
                     && !each.source().party().equals(flight.party())

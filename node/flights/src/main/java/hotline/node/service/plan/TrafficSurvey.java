@@ -429,12 +429,7 @@ final class TrafficSurvey {
         .filter(each -> flown.putIfAbsent(each.ref(), each) == null)
         .forEach(each ->
             flights.add(
-                new OwnFlight<>(
-                    each.ref(),
-                    PlannerFlights.flownVolumesOf(each.airspace(), each.delayUs()),
-                    Displacement.NONE,
-                    true,
-                    true)));
+                PlannerFlights.toFixedFlight(each.ref(), each.airspace(), each.delayUs())));
     ownExtentsByNotice.forEach((ref, extents) -> {
       if (!flown.containsKey(ref)
           && all.hasGapFor(ref)
