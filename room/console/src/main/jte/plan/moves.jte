@@ -24,7 +24,7 @@
           </label>
         </th>
         <td class="full">
-          <b>${page.localise(PlanViews.describeMove(move.verticalFeet(), move.seconds()))}</b>
+          <b>${page.localise(move.describe())}</b>
           @if(move.totalFeet() != move.verticalFeet() || move.totalSeconds() != move.seconds())
             · ${page.text("plan.move.total", PlanViews.describeMove(move.totalFeet(), move.totalSeconds()))}
           @endif
@@ -37,5 +37,12 @@
       </tr>
     @endfor
   `)
+  @for(var move : plan.moves())
+    @if(move.stay() != null)
+      @template.part.pane("ps-" + move.reference(), page.text("plan.stays", FlightText.nameOf(move.label(), move.reference()), move.stay().describe()), body = @`
+        ${hotline.console.conflict.MovedStayMap.of(page, move, move.stay()).pane()}
+      `)
+    @endif
+  @endfor
   @if(open)<div class="row"><button class="btn go big">${page.text("plan.apply")}</button></div>@endif
 `)

@@ -31,8 +31,14 @@
         @template.part.button(wider, "twiceAsFar", "yes", page.text("plan.twice-as-far"))
       `)
     @endif
+    !{var sideways = page.form(PlanRequest.Resolve.class).withId("sideways");}
+    @template.part.form(sideways, css = "row", body = @`
+      @template.part.hidden(sideways, "twiceAsFar", "yes")
+      @template.part.button(sideways, "moveStays", "yes", page.text("plan.move-stays"))
+    `)
     @template.part.form(page.form(PlanRequest.Unable.class, plan.id()), css = "row", body = @`
       <button class="btn big">${page.text("plan.unable")}</button>
     `)
   </div>
+  <p class="note">${page.text("plan.move-stays.why")}</p>
 @endif

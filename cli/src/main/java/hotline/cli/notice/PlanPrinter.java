@@ -35,7 +35,7 @@ final class PlanPrinter {
           move.requires().isEmpty() ? "" : ", needs " + String.join(" ", move.requires());
       moves.addRow(
           move.reference() + (move.label() == null ? "" : " " + move.label()),
-          PlanViews.describeMove(move.verticalFeet(), move.seconds()).toString(),
+          move.describe().toString(),
           PlanViews.describeMove(move.totalFeet(), move.totalSeconds()).toString(),
           move.band().text().toString(),
           QuantityText.formatTime(move.start(), plan.started()),

@@ -46,6 +46,12 @@ final class ResolveCommand implements Callable<Integer> {
   private boolean doubleMoveLimits;
 
   @Option(
+      names = "--move-stays",
+      description =
+          "Also move the stays of sorties sideways, by up to 20 NM. The enquiries for this disclose more.")
+  private boolean moveStays;
+
+  @Option(
       names = "--plan",
       paramLabel = "ID",
       description = "Use the plan that was printed with this id, instead of making a new one.")
@@ -72,12 +78,16 @@ final class ResolveCommand implements Callable<Integer> {
     if (planId != null && doubleMoveLimits) {
       throw node.usageError("--twice-as-far makes a new plan. Leave out --plan.");
     }
+    if (planId != null && moveStays) {
+      throw node.usageError("--move-stays makes a new plan. Leave out --plan.");
+    }
     return node.withClientPrintingRefusal(this::resolve);
   }
 
   private int resolve(LineApi line) {
     if (planId == null) {
-      Reply _ = submitOrThrow(line, new PlanRequest.Resolve(doubleMoveLimits));
+      Reply _ =
+          submitOrThrow(line, new PlanRequest.Resolve(doubleMoveLimits, moveStays ? true : null));
     }
     Plan plan = awaitPlan(line, planId);
     if (plan.state() == PlanState.FAILED) {

@@ -169,6 +169,23 @@ public final class AllocationCheck {
     return legs.stream().anyMatch(each -> each.intrudesAfter(0));
   }
 
+  /**
+   * Returns whether this flight is in other parties' levels only where an earlier version was: with
+   * the same heights, in the same shares.
+   */
+  public boolean entersNothingBeyond(AllocationCheck earlier) {
+    return (isKnown || !earlier.isKnown)
+        && legs.stream()
+            .allMatch(leg ->
+                leg.overlappedAfter(0).stream()
+                    .allMatch(share ->
+                        earlier.legs.stream()
+                            .anyMatch(it ->
+                                it.heights().equals(leg.heights())
+                                    && it.isStay() == leg.isStay()
+                                    && it.others().contains(share))));
+  }
+
   /** Returns the levels and bands that are in other parties' levels, in the order of flight. */
   public List<Intrusion> intrusions(TerrainCheck terrain) {
     return legs.stream()

@@ -58,8 +58,10 @@ final class LevelChanges {
 
     // Between two bands, the aircraft may have to climb or to descend.
     return Math.max(
-        Math.ceilDiv(each.from().feetUpTo(each.to(), marginFeet) * MINUTE_US, rates.climbFeetPerMinute()),
-        Math.ceilDiv(each.to().feetUpTo(each.from(), marginFeet) * MINUTE_US, rates.descentFeetPerMinute()));
+        Math.ceilDiv(
+            each.from().feetUpTo(each.to(), marginFeet) * MINUTE_US, rates.climbFeetPerMinute()),
+        Math.ceilDiv(
+            each.to().feetUpTo(each.from(), marginFeet) * MINUTE_US, rates.descentFeetPerMinute()));
   }
 
   /** Returns when a change would begin at the slowest rate, if it were the only one. */
@@ -140,7 +142,9 @@ final class LevelChanges {
     for (Piece piece : sortie.pieces()) {
       Leg leg = legs.get(piece.leg());
       List<Window> open = openDuring(piece, windows);
-      if (leg.isOnGround() ? sortie.assumptions().rates() == null : open.isEmpty() || leg.isStay()) {
+      if (leg.isOnGround()
+          ? sortie.assumptions().rates() == null
+          : open.isEmpty() || leg.isStay()) {
         parts.add(new Part(piece.level(), leg.isOnGround()));
       }
       if (leg.isStay()) {

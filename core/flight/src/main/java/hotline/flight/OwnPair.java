@@ -1,19 +1,19 @@
 package hotline.flight;
 
-import hotline.airspace.TimeInterval;
-import java.util.List;
 import hotline.airspace.Circle;
+import hotline.airspace.DeclaredVolume;
+import hotline.airspace.Footprint;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.airspace.typed.TypedDistance;
+import hotline.line.commitment.ExactVolume;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import hotline.airspace.Outline;
-import java.util.Comparator;
-import hotline.airspace.typed.TypedDistance;
-import java.util.ArrayList;
-import hotline.airspace.Volume;
-import hotline.airspace.DeclaredVolume;
-import hotline.line.commitment.ExactVolume;
-import hotline.airspace.Footprint;
-import hotline.airspace.Position;
 
 /**
  * Two flights of this party, and the rule for changing them. A pair that is clear must stay clear.
@@ -35,7 +35,9 @@ public record OwnPair(FlownFlight first, FlownFlight second) {
     }
   }
 
-  /** Returns the level legs, stays and runway times of a sortie, or all volumes of another flight. */
+  /**
+   * Returns the level legs, stays and runway times of a sortie, or all volumes of another flight.
+   */
   static List<ExactVolume> essentialVolumesOf(FlownRoute route) {
     Sortie sortie = route.sortie();
     if (sortie == null) {
@@ -56,7 +58,12 @@ public record OwnPair(FlownFlight first, FlownFlight second) {
   }
 
   private static ExactVolume runwayAt(Position place, Heights ground, long startUs) {
-    return new ExactVolume(new Volume(new Circle(place, RUNWAY_RADIUS_MM), ground.toBand(), new TimeInterval(startUs, startUs + RUNWAY_US)), null);
+    return new ExactVolume(
+        new Volume(
+            new Circle(place, RUNWAY_RADIUS_MM),
+            ground.toBand(),
+            new TimeInterval(startUs, startUs + RUNWAY_US)),
+        null);
   }
 
   /** Returns whether the rule allows this pair to take the place of an earlier one. */
@@ -68,9 +75,16 @@ public record OwnPair(FlownFlight first, FlownFlight second) {
       return false;
     }
     long shiftUs = startOf(first) - startOf(earlier.first);
-    List<Contact> before = shiftUs == startOf(second) - startOf(earlier.second) ? earlier.essentialContacts(0) : List.of();
+    List<Contact> before =
+        shiftUs == startOf(second) - startOf(earlier.second)
+            ? earlier.essentialContacts(0)
+            : List.of();
     return essentialContacts(nowUs).stream()
-        .allMatch(now -> before.stream().anyMatch(then -> isShifted(then.first, now.first, shiftUs) && isShifted(then.second, now.second, shiftUs)));
+        .allMatch(now ->
+            before.stream()
+                .anyMatch(then ->
+                    isShifted(then.first, now.first, shiftUs)
+                        && isShifted(then.second, now.second, shiftUs)));
   }
 
   private static long startOf(FlownFlight flight) {
@@ -99,7 +113,9 @@ public record OwnPair(FlownFlight first, FlownFlight second) {
       return List.of();
     }
     Set<List<Footprint>> known =
-        earlier.contacts(earlier.first.route, earlier.second.route, nowUs).stream().map(Contact::footprints).collect(Collectors.toSet());
+        earlier.contacts(earlier.first.route, earlier.second.route, nowUs).stream()
+            .map(Contact::footprints)
+            .collect(Collectors.toSet());
     List<Meeting> meetings = new ArrayList<>();
     long endUs = Long.MIN_VALUE;
     for (Contact each : contacts(first.route, second.route, nowUs)) {
@@ -117,7 +133,10 @@ public record OwnPair(FlownFlight first, FlownFlight second) {
   private static Position placeOf(Contact contact) {
     return switch (contact.first.footprint()) {
       case Outline piece -> piece.vertices().getFirst();
-      case Circle circle -> contact.second.footprint() instanceof Outline piece ? piece.vertices().getFirst() : circle.centre();
+      case Circle circle ->
+          contact.second.footprint() instanceof Outline piece
+              ? piece.vertices().getFirst()
+              : circle.centre();
     };
   }
 

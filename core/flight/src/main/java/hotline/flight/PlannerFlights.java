@@ -43,7 +43,10 @@ public final class PlannerFlights {
       return airspace
           .moved(new Displacement(feet, 0), fromUs)
           .map(moved ->
-              new Shape(flownVolumesOf(moved, delayUs), toFlightVolumes(moved.declared()), essentialVolumesOf(moved, delayUs)));
+              new Shape(
+                  flownVolumesOf(moved, delayUs),
+                  toFlightVolumes(moved.declared()),
+                  essentialVolumesOf(moved, delayUs)));
     }
   }
 
@@ -98,12 +101,19 @@ public final class PlannerFlights {
 
   /** Returns a flight that never moves, and that the party's other flights must avoid. */
   public static <K> OwnFlight<K> toFixedFlight(K id, FlightAirspace airspace, long delayUs) {
-    return toOwnFlight(id, FlightAirspace.exact(airspace.flown()), delayUs, Displacement.NONE, true, true,
+    return toOwnFlight(
+        id,
+        FlightAirspace.exact(airspace.flown()),
+        delayUs,
+        Displacement.NONE,
+        true,
+        true,
         new MoveConstraints(0, 0, false, OptionalLong.empty()));
   }
 
   private static List<FlightVolume> essentialVolumesOf(FlightAirspace airspace, long delayUs) {
-    return toFlightVolumes(FlightDelay.delayed(OwnPair.essentialVolumesOf(airspace.flown()), delayUs));
+    return toFlightVolumes(
+        FlightDelay.delayed(OwnPair.essentialVolumesOf(airspace.flown()), delayUs));
   }
 
   /** Returns the volumes of a flight's route at the given delay. */

@@ -1,7 +1,5 @@
 package hotline.flight;
 
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -9,8 +7,10 @@ import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A flight that consists of legs, each with a level of its own, from which its volumes are
@@ -33,7 +33,8 @@ public record Sortie(
     Assumptions assumptions,
     List<Leg> legs,
     List<Piece> pieces,
-    List<Change> changes, List<MovedStay> movedStays) {
+    List<Change> changes,
+    List<MovedStay> movedStays) {
   /** The time of a move that is made before the flight has begun. It precedes every leg. */
   public static final long BEFORE_FLIGHT_US = Long.MIN_VALUE;
 
@@ -47,10 +48,20 @@ public record Sortie(
    *     were, with one rate, and with a volume for each stop on the ground
    */
   public record Assumptions(
-      long slowestFeetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand, @Nullable Rates rates) {
+      long slowestFeetPerMinute,
+      long timeMarginUs,
+      long datumMarginFeet,
+      boolean hasOneBand,
+      @Nullable Rates rates) {
     /** Creates assumptions with one rate for climbs and descents. */
-    public Assumptions(long feetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {
-      this(feetPerMinute, timeMarginUs, datumMarginFeet, hasOneBand, new Rates(feetPerMinute, feetPerMinute));
+    public Assumptions(
+        long feetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {
+      this(
+          feetPerMinute,
+          timeMarginUs,
+          datumMarginFeet,
+          hasOneBand,
+          new Rates(feetPerMinute, feetPerMinute));
     }
   }
 
@@ -126,7 +137,13 @@ public record Sortie(
   }
 
   /** Creates a sortie as it was entered. */
-  public Sortie(String text, Position origin, Assumptions assumptions, List<Leg> legs, List<Piece> pieces, List<Change> changes) {
+  public Sortie(
+      String text,
+      Position origin,
+      Assumptions assumptions,
+      List<Leg> legs,
+      List<Piece> pieces,
+      List<Change> changes) {
     this(text, origin, assumptions, legs, pieces, changes, List.of());
   }
 
@@ -137,8 +154,13 @@ public record Sortie(
 
   /** Returns this sortie with other rates of climb and descent. */
   public Sortie withRates(Rates rates) {
-    var next = new Assumptions(Math.min(rates.climbFeetPerMinute(), rates.descentFeetPerMinute()),
-        assumptions.timeMarginUs(), assumptions.datumMarginFeet(), assumptions.hasOneBand(), rates);
+    var next =
+        new Assumptions(
+            Math.min(rates.climbFeetPerMinute(), rates.descentFeetPerMinute()),
+            assumptions.timeMarginUs(),
+            assumptions.datumMarginFeet(),
+            assumptions.hasOneBand(),
+            rates);
     return new Sortie(text, origin, next, legs, pieces, changes, movedStays);
   }
 
@@ -243,7 +265,8 @@ public record Sortie(
                 change.afterUs()));
       }
     }
-    return Optional.of(new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges, movedStays));
+    return Optional.of(
+        new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges, movedStays));
   }
 
   /** Returns the indexes of the legs that are stays in the air. */

@@ -99,7 +99,8 @@ public final class TakeOffCheck {
       Option now,
       PlanningProblem<NoticeRef> rules,
       Knowledge knowledge,
-      Predicate<NoticeRef> counts, boolean toleratesOwn) {
+      Predicate<NoticeRef> counts,
+      boolean toleratesOwn) {
     id = knowledge.flight.ref();
     this.departure = departure;
     this.now = now;
@@ -111,7 +112,10 @@ public final class TakeOffCheck {
     problem =
         new PlanningProblem<>(
             // The known traffic covers the party's other flights.
-            rules.own().stream().filter(it -> it.id().equals(id)).map(each -> retimed(each, now)).toList(),
+            rules.own().stream()
+                .filter(it -> it.id().equals(id))
+                .map(each -> retimed(each, now))
+                .toList(),
             rules.others().stream().filter(each -> counts.test(each.id())).toList(),
             rules.minima(),
             rules.limits(),
@@ -137,7 +141,9 @@ public final class TakeOffCheck {
       return clearOfAll;
     }
     Answer tolerant = toleratingOwnFlights().search();
-    return tolerant.outcome == Outcome.NO_MOVE || tolerant.outcome == Outcome.NOT_KNOWN ? clearOfAll : tolerant;
+    return tolerant.outcome == Outcome.NO_MOVE || tolerant.outcome == Outcome.NOT_KNOWN
+        ? clearOfAll
+        : tolerant;
   }
 
   /** Returns this check without the meetings that {@link #ownMeetingsOf} leaves to a controller. */
@@ -153,7 +159,9 @@ public final class TakeOffCheck {
     FlownFlight planned = knowledge.flight.with(departure.airspace(), Timing.DECLARED);
     FlownFlight retimed = planned.with(option.airspace());
     long nowUs = knowledge.traffic.nowUs();
-    return knowledge.traffic.ownFlights()
+    return knowledge
+        .traffic
+        .ownFlights()
         .filter(other -> !planned.isExemptFrom(other) && new OwnPair(planned, other).meets(0))
         .filter(other -> new OwnPair(retimed, other).meets(nowUs))
         .filter(other -> new OwnPair(retimed, other).keepsEssentialsApart(nowUs))
@@ -165,9 +173,15 @@ public final class TakeOffCheck {
    * It disregards the limits of a move, and the traffic there may have {@linkplain #gapsOf gaps}.
    */
   public Optional<Option> findLaterTime() {
-    var flight = knowledge.flight.with(FlightAirspace.exact(now.airspace().flown()), Timing.DECLARED);
-    var comparison = knowledge.traffic.compare(flight, FlightDelay.DELAY_MAX_US, each -> each.kind().isObstacle());
-    return LongStream.iterate(firstWaitUs(), us -> us <= now.takeOffUs() + FlightDelay.DELAY_MAX_US, us -> us + MINUTE_US)
+    var flight =
+        knowledge.flight.with(FlightAirspace.exact(now.airspace().flown()), Timing.DECLARED);
+    var comparison =
+        knowledge.traffic.compare(
+            flight, FlightDelay.DELAY_MAX_US, each -> each.kind().isObstacle());
+    return LongStream.iterate(
+            firstWaitUs(),
+            us -> us <= now.takeOffUs() + FlightDelay.DELAY_MAX_US,
+            us -> us + MINUTE_US)
         .filter(us -> comparison.findingsAfter(us - now.takeOffUs()).isEmpty())
         .mapToObj(this::laterOption)
         .flatMap(Optional::stream)
@@ -324,12 +338,16 @@ public final class TakeOffCheck {
 
   /** Returns what is in the way of an option's route, without searching for a move. */
   public List<Finding> obstaclesOf(Option option) {
-    List<Finding> found = find(FlightAirspace.exact(option.airspace().flown()), each -> each.kind().isObstacle());
+    List<Finding> found =
+        find(FlightAirspace.exact(option.airspace().flown()), each -> each.kind().isObstacle());
     if (!toleratesOwn || found.stream().noneMatch(each -> each.kind() == Kind.OWN_FLIGHT)) {
       return found;
     }
     List<NoticeRef> tolerated = ownMeetingsOf(option).stream().map(FlownFlight::ref).toList();
-    return found.stream().filter(each -> each.kind() != Kind.OWN_FLIGHT || !tolerated.contains(each.source().flight())).toList();
+    return found.stream()
+        .filter(
+            each -> each.kind() != Kind.OWN_FLIGHT || !tolerated.contains(each.source().flight()))
+        .toList();
   }
 
   /** Returns whether everything that could be in the way of an option is known. */

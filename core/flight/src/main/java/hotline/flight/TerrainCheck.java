@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -226,6 +227,21 @@ public final class TerrainCheck {
    */
   public boolean permits(long feet) {
     return feet <= 0 ? -feet <= descentMaxFeet : feet >= climbMinFeet;
+  }
+
+  /**
+   * Returns whether some legs of a sortie may be advised where they are: well above known terrain,
+   * and at FL180 or above where it is unknown.
+   *
+   * @param legs selects the legs by their indexes
+   */
+  boolean clears(IntPredicate legs) {
+    return parts.stream()
+        .filter(each -> legs.test(each.leg()))
+        .allMatch(each ->
+            each.ground() == null
+                ? each.heights().floorFeet() - each.seaFeet() >= UNKNOWN_TERRAIN_FLOOR_FEET
+                : each.spareFeet(datumMarginFeet) >= 0);
   }
 
   /** Returns the greatest descent that is {@linkplain #permits permitted}. */

@@ -10,9 +10,9 @@ import java.util.Optional;
 
 /**
  * Checks what a move needs beyond free airspace at its end: an airborne flight needs a clear way to
- * its new level, a block that is moved in time needs a gap to other parties' flights, and a flight that
- * climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level to its
- * party's other flights.
+ * its new level, a block that is moved in time needs a gap to other parties' flights, and a flight
+ * that climbs above FL410, or passes a zone's floor or ceiling, needs the minima of its new level
+ * to its party's other flights.
  *
  * <p>These conditions depend on a flight's own move and not only on the relative move of a pair, so
  * a {@link ConflictTable} cannot express them. This class is not thread-safe.
@@ -50,7 +50,8 @@ final class MoveClearance<K> {
     return presentGeometries().entrySet().stream()
         .filter(other -> !ownById.containsKey(other.getKey()))
         .map(Map.Entry::getValue)
-        .anyMatch(other -> comesWithin(GAP_US, own, move.us(), other) && !comesWithin(0, own, move.us(), other));
+        .anyMatch(other ->
+            comesWithin(GAP_US, own, move.us(), other) && !comesWithin(0, own, move.us(), other));
   }
 
   private static boolean hasOnlyPaths(List<FlightVolume> volumes) {

@@ -82,7 +82,8 @@ final class MoveValidator {
   }
 
   /** Returns whether the moves create a conflict, or may worsen one between own flights. */
-  private static boolean createsOrWorsensConflict(MovedFlight<?> flight, MovedFlight<?> other, long nowUs) {
+  private static boolean createsOrWorsensConflict(
+      MovedFlight<?> flight, MovedFlight<?> other, long nowUs) {
     boolean isOwnParty = other.isOwnParty();
     if (!flight.after().towards(isOwnParty).conflictsWith(other.after().flown())) {
       return false;
@@ -94,7 +95,8 @@ final class MoveValidator {
       return false;
     }
     if (flight.before().isRebuilt() || other.before().isRebuilt()) {
-      return !RebuiltPair.mayMeetAfter(flight.before(), flight.move(), other.before(), other.move(), nowUs);
+      return !RebuiltPair.mayMeetAfter(
+          flight.before(), flight.move(), other.before(), other.move(), nowUs);
     }
     if (flight.move().equals(other.move())) {
       return false;

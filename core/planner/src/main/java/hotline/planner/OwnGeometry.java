@@ -36,8 +36,10 @@ final class OwnGeometry {
 
   static OwnGeometry of(OwnFlight<?> flight, AgreedMinima minima) {
     Rebuilder rebuilder = flight.rebuilder();
-    List<FlightVolume> essential = rebuilder == null ? flight.volumes() : rebuilder.essentialVolumes();
-    return new OwnGeometry(new Rebuilder.Shape(flight.volumes(), flight.declared(), essential), rebuilder, minima);
+    List<FlightVolume> essential =
+        rebuilder == null ? flight.volumes() : rebuilder.essentialVolumes();
+    return new OwnGeometry(
+        new Rebuilder.Shape(flight.volumes(), flight.declared(), essential), rebuilder, minima);
   }
 
   /** Returns the geometry of an exact flight that keeps its shape. */
@@ -106,7 +108,8 @@ final class OwnGeometry {
     return new OwnGeometry(
         new Rebuilder.Shape(
             MoveValidator.applyMove(shape.volumes(), move),
-            MoveValidator.applyMove(shape.declared(), move), MoveValidator.applyMove(shape.essential(), move)),
+            MoveValidator.applyMove(shape.declared(), move),
+            MoveValidator.applyMove(shape.essential(), move)),
         null,
         minima);
   }

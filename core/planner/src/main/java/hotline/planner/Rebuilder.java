@@ -15,7 +15,8 @@ public interface Rebuilder {
    * @param declared see {@link OwnFlight#declared}
    * @param essential see {@link #essentialVolumes}
    */
-  record Shape(List<FlightVolume> volumes, List<FlightVolume> declared, List<FlightVolume> essential) {}
+  record Shape(
+      List<FlightVolume> volumes, List<FlightVolume> declared, List<FlightVolume> essential) {}
 
   /**
    * Returns the volumes that must stay clear even of an own flight with which this one already

@@ -1,6 +1,5 @@
 package hotline.planner;
 
-import java.util.function.UnaryOperator;
 import hotline.airspace.Footprint;
 import hotline.airspace.Volume;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -88,11 +88,14 @@ final class RebuiltPair {
         || !one.flown().mayConflictWith(other.flown(), relativeTimes)) {
       return ConflictTable.EMPTY;
     }
-    ConflictTable row = alreadyConflict
-        ? ConflictTable.of(one.essential().flown(), other.essential().flown(), relativeTimes, false)
-        : ConflictTable.of(one.flown(), other.flown(), relativeTimes, false);
+    ConflictTable row =
+        alreadyConflict
+            ? ConflictTable.of(
+                one.essential().flown(), other.essential().flown(), relativeTimes, false)
+            : ConflictTable.of(one.flown(), other.flown(), relativeTimes, false);
     if (!row.isConflictAt(0, 0)
-        || !keepsConflictAsItIs(first.geometry(), firstFeet, second.geometry(), secondFeet, alreadyConflict)) {
+        || !keepsConflictAsItIs(
+            first.geometry(), firstFeet, second.geometry(), secondFeet, alreadyConflict)) {
       return row;
     }
     BitSet cells = row.conflictingCells(relativeTimes);
@@ -107,10 +110,22 @@ final class RebuiltPair {
   }
 
   /** Returns whether two flights that conflict after their moves may make them nevertheless. */
-  static boolean mayMeetAfter(OwnGeometry first, Displacement firstMove, OwnGeometry second, Displacement secondMove, long nowUs) {
+  static boolean mayMeetAfter(
+      OwnGeometry first,
+      Displacement firstMove,
+      OwnGeometry second,
+      Displacement secondMove,
+      long nowUs) {
     boolean alreadyConflict = alreadyConflict(first, second, nowUs);
-    return (alreadyConflict && !first.after(firstMove).essential().flown().conflictsWith(second.after(secondMove).essential().flown()))
-        || (firstMove.us() == secondMove.us() && keepsConflictAsItIs(first, firstMove.feet(), second, secondMove.feet(), alreadyConflict));
+    return (alreadyConflict
+            && !first
+                .after(firstMove)
+                .essential()
+                .flown()
+                .conflictsWith(second.after(secondMove).essential().flown()))
+        || (firstMove.us() == secondMove.us()
+            && keepsConflictAsItIs(
+                first, firstMove.feet(), second, secondMove.feet(), alreadyConflict));
   }
 
   /**
@@ -119,10 +134,16 @@ final class RebuiltPair {
    * change alike.
    */
   private static boolean keepsConflictAsItIs(
-      OwnGeometry first, long firstFeet, OwnGeometry second, long secondFeet, boolean essentialOnly) {
+      OwnGeometry first,
+      long firstFeet,
+      OwnGeometry second,
+      long secondFeet,
+      boolean essentialOnly) {
     UnaryOperator<OwnGeometry> compared = each -> essentialOnly ? each.essential() : each;
     Set<List<Footprint>> places =
-        meetingsOf(compared.apply(first), compared.apply(second)).stream().map(Meeting::footprints).collect(Collectors.toSet());
+        meetingsOf(compared.apply(first), compared.apply(second)).stream()
+            .map(Meeting::footprints)
+            .collect(Collectors.toSet());
     return meetingsOf(
             compared.apply(first.afterChangeOf(firstFeet).orElseThrow()),
             compared.apply(second.afterChangeOf(secondFeet).orElseThrow()))

@@ -60,6 +60,7 @@ final class SamplePlans {
         Samples.todayAt("14:50:00").plusSeconds(seconds),
         List.of("C-8ZHAX-CHJGS"),
         requires,
-        false);
+        false,
+        null);
   }
 }

@@ -101,9 +101,7 @@ final class SortieStore {
   record Stored(String digest, String legs) {
     /** Returns the legs, or empty if they are damaged. */
     Optional<Sortie> decode() {
-      return digest.equals(digestOf(legs))
-          ? Optional.of(read(legs))
-          : Optional.empty();
+      return digest.equals(digestOf(legs)) ? Optional.of(read(legs)) : Optional.empty();
     }
   }
 

@@ -1,5 +1,6 @@
 package hotline.api.request;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.PlanApi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +14,21 @@ public sealed interface PlanRequest extends Request {
    *
    * @param twiceAsFar whether flights may be moved twice as far, in level and time, as the terms
    *     normally allow
+   * @param moveStays whether the stays of sorties may also be moved sideways, by up to 20 NM
    */
   @Operation(
       path = "/plan",
       summary = "Plan moves that resolve all open conflicts; no flight is changed",
       right = Right.SPEAK)
-  record Resolve(@Nullable Boolean twiceAsFar) implements PlanRequest {}
+  record Resolve(
+      @Nullable Boolean twiceAsFar,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean moveStays)
+      implements PlanRequest {
+    /** Creates a request that changes only levels and times. */
+    public Resolve(@Nullable Boolean twiceAsFar) {
+      this(twiceAsFar, null);
+    }
+  }
 
   /**
    * Applies the moves that a plan proposes. They are checked together first, and none is applied if

@@ -1,9 +1,11 @@
 package hotline.api.view;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,7 @@ public final class PlanViews {
    * @param end the flight's end after the move
    * @param resolves the references of the conflicts that the move resolves
    * @param requires the references of this party's other flights that must also move, to make room
+   * @param stay null unless a stay also moves sideways
    */
   public record PlannedMove(
       String entity,
@@ -112,7 +115,19 @@ public final class PlanViews {
       Instant end,
       List<String> resolves,
       List<String> requires,
-      boolean applied) {
+      boolean applied,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MovedStay stay) {
+    /** Describes the move in words. */
+    public Sentence describe() {
+      Sentence shift = describeMove(verticalFeet, seconds);
+      if (stay == null) {
+        return shift;
+      }
+      return verticalFeet == 0 && seconds == 0
+          ? stay.describe()
+          : Sentence.of("plan.move.both", shift, stay.describe());
+    }
+
     /** Returns a copy of this move that is marked as applied. */
     public PlannedMove asApplied() {
       return new PlannedMove(
@@ -129,7 +144,31 @@ public final class PlanViews {
           end,
           resolves,
           requires,
-          true);
+          true,
+          stay);
+    }
+  }
+
+  /**
+   * A sideways move of a stay, from its present place.
+   *
+   * @param bearingDegrees the true direction of the move
+   * @param addedSeconds the change of the flying time, which is negative if the route is shorter
+   */
+  public record MovedStay(
+      List<Long> fromLatLngNanodegrees,
+      List<Long> toLatLngNanodegrees,
+      long radiusMm,
+      int bearingDegrees,
+      long distanceMm,
+      long addedSeconds) {
+    /** Describes the move in words. */
+    public Sentence describe() {
+      return Sentence.of(
+          addedSeconds < 0 ? "plan.move.stay.shorter" : "plan.move.stay",
+          Math.round(distanceMm / 1_852_000.0),
+          String.format(Locale.ROOT, "%03d", bearingDegrees == 0 ? 360 : bearingDegrees),
+          Math.round(Math.abs(addedSeconds) / 60.0));
     }
   }
 

@@ -104,11 +104,14 @@ public final class FlightText {
   /** Renders the period that a planned move gives a flight, like {@link #levelsAfter}. */
   public static Html timesAfter(PageContext page, PlanViews.PlannedMove move) {
     long seconds = move.applied() ? 0 : move.seconds();
+    long addedSeconds = move.applied() || move.stay() == null ? 0 : move.stay().addedSeconds();
     return findUnchanged(page, move)
         .map(notice -> ofVolumes(page, notice))
         .map(flight ->
             Format.periodHtml(
-                flight.start().plusSeconds(seconds), flight.end().plusSeconds(seconds), page.now()))
+                flight.start().plusSeconds(seconds),
+                flight.end().plusSeconds(seconds + addedSeconds),
+                page.now()))
         .orElseGet(() -> Format.periodHtml(move.start(), move.end(), page.now()));
   }
 

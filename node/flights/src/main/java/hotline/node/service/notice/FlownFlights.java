@@ -113,12 +113,17 @@ public final class FlownFlights {
 
   /** Returns the recorded flights that may still be flown; see {@link #including}. */
   List<FlownFlight> recorded(Terms terms) {
-    return including(Set.of(), terms).stream().flatMap(each -> unflownPartOf(each).stream()).toList();
+    return including(Set.of(), terms).stream()
+        .flatMap(each -> unflownPartOf(each).stream())
+        .toList();
   }
 
   /** Returns a flight without the legs that a landing has freed, or empty if none is left. */
   Optional<FlownFlight> unflownPartOf(FlownFlight flight) {
-    return Landings.unflownPartOf(flight, 1 + store.aircraftIdentifiers().membersOf(flight.id()).size(), traffic.get().flights().strips());
+    return Landings.unflownPartOf(
+        flight,
+        1 + store.aircraftIdentifiers().membersOf(flight.id()).size(),
+        traffic.get().flights().strips());
   }
 
   /**

@@ -1,13 +1,13 @@
 package hotline.node.service.notice;
 
-import java.util.List;
-import java.util.Optional;
-import hotline.safetynet.flight.PositionFix;
-import hotline.safetynet.flight.Strips;
 import hotline.airspace.typed.TypedDistance;
 import hotline.flight.FlownFlight;
 import hotline.flight.Sortie;
+import hotline.safetynet.flight.PositionFix;
 import hotline.safetynet.flight.Strip;
+import hotline.safetynet.flight.Strips;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Finds the legs of a sortie that need no airspace any more, because its aircraft has been seen to
@@ -30,20 +30,27 @@ final class Landings {
   static Optional<FlownFlight> unflownPartOf(FlownFlight flight, int aircraftCount, Strips strips) {
     Sortie sortie = flight.airspace().flown().sortie();
     List<Strips.Followed> aircraft =
-        strips.all().stream().filter(each -> flight.id().hex().equals(each.strip().flight())).toList();
+        strips.all().stream()
+            .filter(each -> flight.id().hex().equals(each.strip().flight()))
+            .toList();
     if (sortie == null || aircraft.size() < aircraftCount) {
       return Optional.of(flight);
     }
     long flownUntilUs =
         aircraft.stream()
-            .mapToLong(each -> flownUntilUs(sortie, each, strips.clockOffsetUs() - flight.delayUs()))
+            .mapToLong(
+                each -> flownUntilUs(sortie, each, strips.clockOffsetUs() - flight.delayUs()))
             .min()
             .orElse(Sortie.BEFORE_FLIGHT_US);
     if (flownUntilUs == Sortie.BEFORE_FLIGHT_US) {
       return Optional.of(flight);
     }
-    boolean hasLegsLeft = flight.airspace().flown().volumes().stream().anyMatch(each -> each.occupiedTimes().endUs() > flownUntilUs);
-    return hasLegsLeft ? Optional.of(flight.with(flight.airspace().remainingAt(flownUntilUs))) : Optional.empty();
+    boolean hasLegsLeft =
+        flight.airspace().flown().volumes().stream()
+            .anyMatch(each -> each.occupiedTimes().endUs() > flownUntilUs);
+    return hasLegsLeft
+        ? Optional.of(flight.with(flight.airspace().remainingAt(flownUntilUs)))
+        : Optional.empty();
   }
 
   /**
@@ -65,7 +72,8 @@ final class Landings {
     // If the sortie lands at that place more than once, only the first landing is certain.
     return sortie.legs().stream()
         .skip(1)
-        .filter(leg -> leg.isOnGround() && leg.place().distanceMm(ground.position()) <= DISTANCE_MAX_MM)
+        .filter(
+            leg -> leg.isOnGround() && leg.place().distanceMm(ground.position()) <= DISTANCE_MAX_MM)
         .findFirst()
         .filter(leg -> leg.startUs() <= strip.sinceUs() + toDeclaredUs + EARLY_MAX_US)
         .map(leg -> leg.startUs() + sortie.assumptions().timeMarginUs())

@@ -17,8 +17,10 @@ import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
 import hotline.flight.SortieBuilder.Level;
+import hotline.flight.StayMove;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.planner.Displacement;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Duration;
@@ -71,10 +73,53 @@ public final class SortieReader {
 
   static VolumeParser.ParsedFlight read(
       NoticeRequest.Route request, boolean isEnteredAfterFlight, BandReader bands, Terms terms) {
-    return new SortieReader(request, isEnteredAfterFlight, bands).read(terms);
+    return new SortieReader(request, isEnteredAfterFlight, bands)
+        .read(SortieBuilder.Clauses.of(terms));
   }
 
-  private VolumeParser.ParsedFlight read(Terms terms) {
+  /**
+   * Builds a sortie again with a stay at another place. It keeps its take-off, levels, speeds and
+   * rates. The result is empty if the terms or the terrain data do not allow the new route.
+   */
+  public static Optional<Sortie> withMovedStay(
+      Sortie sortie, StayMove move, BandReader bands, SortieBuilder.Clauses clauses) {
+    return Typed.of(
+            () -> {
+              SortieText present = textOf(sortie, bands.input());
+              List<Row> rows = new ArrayList<>(present.rows());
+              for (int i = move.firstRow(); i <= move.lastRow(); i++) {
+                rows.set(i, new Row(TypedPosition.write(move.to()), rows.get(i).items()));
+              }
+              String start =
+                  Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS).toString();
+              var route =
+                  new NoticeRequest.Route(
+                      List.of(new SortieText(rows, present.options()).write()),
+                      null,
+                      null,
+                      null,
+                      start,
+                      null,
+                      null);
+              return new SortieReader(route, false, bands).build(clauses).sortie();
+            })
+        .asOptional()
+        .flatMap(built ->
+            built.moved(
+                new Displacement(0, sortie.startUs() - built.startUs()), Sortie.BEFORE_FLIGHT_US))
+        .map(built -> built.withRates(sortie.rates()).withMovedStays(move.movedStaysAfter(sortie)))
+        .filter(built -> built.volumes().size() <= clauses.limits().volumesPerNotice());
+  }
+
+  private record Built(Sortie sortie, boolean hasUnknownElevation) {}
+
+  private VolumeParser.ParsedFlight read(SortieBuilder.Clauses clauses) {
+    Built built = build(clauses);
+    return new VolumeParser.ParsedFlight(
+        FlownRoute.of(built.sortie), describe(built.sortie, built.hasUnknownElevation));
+  }
+
+  private Built build(SortieBuilder.Clauses clauses) {
     double[] knots = readSpeeds();
     long durationUs = totalStayUs() + flightTimeUs(knots);
     if (durationUs == 0) {
@@ -85,9 +130,7 @@ public final class SortieReader {
             .apply(request.start(), "for " + Math.ceilDiv(durationUs, 1_000_000) + " s")
             .startUs();
     SortieBuilder.Options options = readOptions(DoubleStream.of(knots).max().orElse(0));
-    var builder =
-        new SortieBuilder(
-            bands, SortieBuilder.Clauses.of(terms), options, positions.getFirst(), startUs);
+    var builder = new SortieBuilder(bands, clauses, options, positions.getFirst(), startUs);
     List<Row> complete = new ArrayList<>();
     String level = firstLevel();
     for (int i = 0; i < rows.size(); i++) {
@@ -111,8 +154,7 @@ public final class SortieReader {
                   given(request.speed()).orElse(Math.round(knots[0] * 100) / 100.0 + " kt")));
     }
     Sortie sortie = builder.build(new SortieText(complete, text.options()).write());
-    return new VolumeParser.ParsedFlight(
-        FlownRoute.of(sortie), describe(sortie, builder.hasUnknownElevation()));
+    return new Built(sortie, builder.hasUnknownElevation());
   }
 
   private BadInput inRow(int row, BadInput error) {

@@ -222,7 +222,11 @@ public final class TrafficCollector {
   private void addOwnFlights(Terms terms, List<Entry> entries) {
     Map<NoticeRef, Extents> lost = flown.extentsByNotice();
     for (FlownFlight each : flown.including(lost.keySet(), terms)) {
-      flown.unflownPartOf(each).ifPresent(rest -> entries.add(new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), rest)));
+      flown
+          .unflownPartOf(each)
+          .ifPresent(rest ->
+              entries.add(
+                  new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), rest)));
       lost.remove(each.ref());
     }
     lost.forEach((ref, extents) ->

@@ -4,6 +4,7 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.Extent;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.flight.FlightAirspace;
 import hotline.flight.PlannerFlights;
 import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
@@ -118,6 +119,21 @@ final class EnquiryClient {
                 canChangeTime ? Math.max(limits.limitUs(), Math.abs(offset.us())) : 0,
                 terms.granularity());
     return enquiriesCovering(reach.list(), terms);
+  }
+
+  /**
+   * Returns the extents around other routes of a flight, with one element for each enquiry.
+   *
+   * @param shifts the largest changes of level and time that the routes may still undergo
+   */
+  List<Extents> extentsAround(List<FlightAirspace> routes, Displacement shifts, Terms terms) {
+    List<ExactVolume> volumes =
+        routes.stream().flatMap(each -> each.declared().stream()).distinct().toList();
+    return enquiriesCovering(
+        Extents.enclosingWithMinima(volumes, terms.minima(), shifts.feet(), terms.granularity())
+            .widenedForShifts(shifts.feet(), shifts.us(), terms.granularity())
+            .list(),
+        terms);
   }
 
   private static List<Extents> enquiriesCovering(List<Extent> extents, Terms terms) {

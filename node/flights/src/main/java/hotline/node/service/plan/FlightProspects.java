@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.flight.OwnPair;
 import hotline.airspace.Datum;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.Nearby;
@@ -15,6 +14,7 @@ import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Comparison;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Kind;
+import hotline.flight.OwnPair;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Planning;
@@ -96,8 +96,8 @@ final class FlightProspects {
   }
 
   KnownTraffic traffic() {
- return traffic;
-}
+    return traffic;
+  }
 
   long takeOffUs() {
     return Departure.of(flight.airspace(), flight.readAtUs()).plannedUs();
@@ -219,8 +219,9 @@ final class FlightProspects {
   }
 
   /**
-   * Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. For a
-   * conflict between a sortie and another own flight, {@link OwnPair} decides instead of the length.
+   * Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. For
+   * a conflict between a sortie and another own flight, {@link OwnPair} decides instead of the
+   * length.
    */
   boolean isImprovedBy(Displacement move) {
     Map<KnownTraffic.Finding, Long> before = durationsUsAfter(Displacement.NONE);
@@ -230,17 +231,23 @@ final class FlightProspects {
             .allMatch(it ->
                 before.containsKey(it.getKey())
                     && (it.getKey().kind() == Kind.KEEP_OUT
-                        || keepsOwnSortieApart(it.getKey(), move).orElse(it.getValue() <= before.get(it.getKey()))));
+                        || keepsOwnSortieApart(it.getKey(), move)
+                            .orElse(it.getValue() <= before.get(it.getKey()))));
   }
 
   /** Applies the rule of {@link OwnPair}, or returns empty if the finding is not such a pair. */
   private Optional<Boolean> keepsOwnSortieApart(KnownTraffic.Finding finding, Displacement move) {
     FlownFlight moved = flight.flown().with(after(move).orElseThrow());
-    return traffic.ownFlights()
-        .filter(other -> finding.kind() == Kind.OWN_FLIGHT && other.ref().equals(finding.source().notice()))
-        .filter(other -> Stream.of(moved, other).anyMatch(it -> it.airspace().flown().sortie() != null))
+    return traffic
+        .ownFlights()
+        .filter(other ->
+            finding.kind() == Kind.OWN_FLIGHT && other.ref().equals(finding.source().notice()))
+        .filter(
+            other -> Stream.of(moved, other).anyMatch(it -> it.airspace().flown().sortie() != null))
         .findFirst()
-        .map(other -> new OwnPair(moved, other).mayReplace(new OwnPair(flight.flown(), other), traffic.nowUs()));
+        .map(other ->
+            new OwnPair(moved, other)
+                .mayReplace(new OwnPair(flight.flown(), other), traffic.nowUs()));
   }
 
   private static long countSources(Map<KnownTraffic.Finding, Long> findings) {

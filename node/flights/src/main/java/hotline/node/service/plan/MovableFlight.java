@@ -120,9 +120,19 @@ record MovableFlight(
         : this;
   }
 
-  /** Returns this flight with other airspace and both locks, so that an enquiry covers only that. */
+  /**
+   * Returns this flight with other airspace and both locks, so that an enquiry covers only that.
+   */
   MovableFlight fixedAt(FlightAirspace next) {
-    return new MovableFlight(flown.with(next), notice, Displacement.NONE, FlightLocks.BOTH, entered, false, readAtUs, false);
+    return new MovableFlight(
+        flown.with(next),
+        notice,
+        Displacement.NONE,
+        FlightLocks.BOTH,
+        entered,
+        false,
+        readAtUs,
+        false);
   }
 
   /** Returns the time from which a move changes the levels of a sortie's legs. */

@@ -1,21 +1,22 @@
 package hotline.node.service.plan;
 
-import java.util.Objects;
-import java.util.LinkedHashMap;
-import java.time.temporal.ChronoUnit;
-import hotline.node.message.PlaceText;
-import hotline.flight.OwnPair;
-import hotline.node.base.Micros;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
+import hotline.flight.OwnPair;
+import hotline.flight.StaySearch;
 import hotline.line.base.NoticeRef;
+import hotline.node.base.Micros;
+import hotline.node.message.PlaceText;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Words what an officer must know about proposed moves, beyond the conflicts that they resolve. */
@@ -29,13 +30,25 @@ final class MoveCautions {
    */
   static List<Sentence> of(
       Map<NoticeRef, Displacement> moves, TrafficSurvey survey, TrafficSurvey.Factory node) {
+    return of(moves, Map.of(), survey, node);
+  }
+
+  /** Returns the cautions for a plan in which some of the flights also move a stay. */
+  static List<Sentence> of(
+      Map<NoticeRef, Displacement> moves,
+      Map<NoticeRef, StaySearch.Choice> stays,
+      TrafficSurvey survey,
+      TrafficSurvey.Factory node) {
+    Map<NoticeRef, FlownFlight> moved = flightsAfter(moves, survey);
+    stays.forEach((ref, choice) -> moved.put(ref, choice.flight()));
     List<Sentence> cautions = new ArrayList<>();
     List<Finding> remaining = new ArrayList<>();
     moves.forEach((ref, move) -> {
       MoveFindings findings = survey.findingsOf(ref);
       // The marks show the conflicts between this party's flights.
-      findings
-          .remainingAfter(move)
+      (stays.containsKey(ref)
+              ? findings.remainingAt(Objects.requireNonNull(moved.get(ref)))
+              : findings.remainingAfter(move))
           .filter(each -> each.kind() != Kind.OWN_FLIGHT)
           .forEach(remaining::add);
       cautions.add(
@@ -46,19 +59,21 @@ final class MoveCautions {
                       it.source().notice() == null
                           || !move.equals(moves.get(it.source().flight()))),
               node));
-      MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
-      flight
-          .after(move)
-          .ifPresent(it ->
-              cautions.addAll(node.dangers().cautionsFor(flight.flown().with(it), survey.terms())));
     });
-    cautions.addAll(describeMeetings(flightsAfter(moves, survey), survey.traffic(), node));
+    moved
+        .values()
+        .forEach(each -> cautions.addAll(node.dangers().cautionsFor(each, survey.terms())));
+    cautions.addAll(describeMeetings(moved, survey.traffic(), node));
     cautions.addFirst(node.traffic().name("plan.caution.remains", remaining.stream()));
+    if (!stays.isEmpty()) {
+      cautions.addFirst(Sentence.of("plan.caution.stays"));
+    }
     return cautions.stream().filter(each -> !each.isEmpty()).distinct().toList();
   }
 
   /** Returns the flights as they are after their moves. */
-  static Map<NoticeRef, FlownFlight> flightsAfter(Map<NoticeRef, Displacement> moves, TrafficSurvey survey) {
+  static Map<NoticeRef, FlownFlight> flightsAfter(
+      Map<NoticeRef, Displacement> moves, TrafficSurvey survey) {
     Map<NoticeRef, FlownFlight> moved = new LinkedHashMap<>();
     moves.forEach((ref, move) -> {
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
@@ -68,7 +83,8 @@ final class MoveCautions {
   }
 
   /** Names each new place at which a moved flight meets another flight of this party. */
-  static List<Sentence> describeMeetings(Map<NoticeRef, FlownFlight> moved, KnownTraffic traffic, TrafficSurvey.Factory node) {
+  static List<Sentence> describeMeetings(
+      Map<NoticeRef, FlownFlight> moved, KnownTraffic traffic, TrafficSurvey.Factory node) {
     Map<NoticeRef, FlownFlight> others = new LinkedHashMap<>();
     traffic.ownFlights().forEach(each -> others.put(each.ref(), each));
     List<Sentence> cautions = new ArrayList<>();
@@ -79,8 +95,14 @@ final class MoveCautions {
         if (!after.isExemptFrom(other)) {
           new OwnPair(after, moved.getOrDefault(other.ref(), other))
               .meetingsBeyond(new OwnPair(before, other), traffic.nowUs())
-              .forEach(each -> cautions.add(Sentence.of("plan.caution.meets", nameOf(ref, node), nameOf(other.ref(), node),
-                  PlaceText.describePosition(each.place(), node.context().terms()).text(), Micros.toInstant(each.startUs()).truncatedTo(ChronoUnit.MINUTES))));
+              .forEach(each ->
+                  cautions.add(
+                      Sentence.of(
+                          "plan.caution.meets",
+                          nameOf(ref, node),
+                          nameOf(other.ref(), node),
+                          PlaceText.describePosition(each.place(), node.context().terms()).text(),
+                          Micros.toInstant(each.startUs()).truncatedTo(ChronoUnit.MINUTES))));
         }
       }
     });
@@ -104,7 +126,6 @@ final class MoveCautions {
     return partners.isEmpty()
         ? Sentence.EMPTY
         : Sentence.of(
-            "plan.caution.separates",
-            nameOf(flight, node), Sentence.join(", ", partners));
+            "plan.caution.separates", nameOf(flight, node), Sentence.join(", ", partners));
   }
 }

@@ -119,9 +119,13 @@ final class MoveFindings {
    * Returns the obstacles that remain after a move, apart from the conflicts that the record shows.
    */
   Stream<Finding> remainingAfter(Displacement move) {
+    return after(move).stream().flatMap(this::remainingAt);
+  }
+
+  /** Works like {@link #remainingAfter}, for the flight as it is after any change. */
+  Stream<Finding> remainingAt(FlownFlight changed) {
     Predicate<Finding> counts = each -> each.kind().isObstacle() && !each.isDeclaredConflict();
-    return after(move).stream()
-        .flatMap(each -> traffic.compare(each, 0, counts).findingsAfter(0).stream());
+    return traffic.compare(changed, 0, counts).findingsAfter(0).stream();
   }
 
   /** Returns the findings that have ruled out a move so far. */

@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import java.util.Map;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -33,6 +32,7 @@ import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -116,7 +116,8 @@ public final class OutlookService implements OutlookApi {
                     : List.of(
                         MoveCautions.describeSeparation(
                             flight.ref(), prospects.presentFindings(), node)),
-                MoveCautions.describeMeetings(Map.of(flight.ref(), flight.flown().with(moved)), prospects.traffic(), node),
+                MoveCautions.describeMeetings(
+                    Map.of(flight.ref(), flight.flown().with(moved)), prospects.traffic(), node),
                 node.dangers().cautionsFor(flight.flown().with(moved), terms))
             .flatMap(List::stream)
             .filter(each -> !each.isEmpty())
@@ -239,7 +240,6 @@ public final class OutlookService implements OutlookApi {
 
   /** Asks only about the airspace that the amendment would declare, because no move is searched. */
   private void enquireAround(MovableFlight flight, FlightAirspace moved) {
-    node.newSurvey(false)
-        .addFlightRetryingOnRateLimit(flight.fixedAt(moved));
+    node.newSurvey(false).addFlightRetryingOnRateLimit(flight.fixedAt(moved));
   }
 }

@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.view.PlanViews.PlanState;
+import hotline.flight.StaySearch;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -15,6 +16,7 @@ import hotline.node.service.notice.AmendmentTurns;
 import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.plan.ProposedPlan.Move;
 import hotline.planner.Displacement;
+import hotline.planner.Obstacle;
 import hotline.planner.Planner;
 import hotline.planner.Rejection;
 import hotline.record.statement.StatementId;
@@ -51,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 final class PlanApplication implements PlanTask {
   private static final Duration AMENDMENT_RECORDING_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration RECORDING_POLL_INTERVAL = Duration.ofMillis(200);
+
+  private static final Set<Obstacle> RULES_OF_A_MOVE =
+      Set.of(Obstacle.LIMITS, Obstacle.LOCKED, Obstacle.UNDER_WAY);
 
   private final TrafficSurvey.Factory surveyFactory;
   private final SigningContext context;
@@ -173,16 +178,17 @@ final class PlanApplication implements PlanTask {
         return false;
       }
       requireNoNewLinks(ownExtentsByNotice);
-      checkMoves(survey, List.copyOf(moves.unrecorded()), ownExtentsByNotice);
+      var _ = checkMoves(survey, List.copyOf(moves.unrecorded()), ownExtentsByNotice);
       ownNoticesAtLastMoveCheck = new HashSet<>(ownExtentsByNotice.keySet());
       return true;
     }
-    checkMoves(survey, List.of(move), Map.of());
+    StaySearch.Choice stay = checkMoves(survey, List.of(move), Map.of()).get(move.flight());
     rateLimitWait.recordFlightAnswered();
     Reply reply =
         shiftService.enqueueCheckedMove(
             survey.findMovableFlight(move.flight()).orElseThrow(),
             move.by(),
+            stay == null ? null : stay.flight().airspace(),
             FlightAdvisor.toShiftRequest(move.flight(), move.by(), null),
             survey.terms());
     if (!reply.done()) {
@@ -203,10 +209,13 @@ final class PlanApplication implements PlanTask {
     return Optional.ofNullable(reply.id()).flatMap(StatementText::parseId);
   }
 
-  private void checkMoves(
+  /** Checks moves that are made together, and returns the rebuilt flights whose stays move. */
+  private Map<NoticeRef, StaySearch.Choice> checkMoves(
       TrafficSurvey survey, List<Move> checked, Map<NoticeRef, Extents> ownExtentsByNotice)
       throws RateLimitedException {
     Map<NoticeRef, Displacement> displacements = new LinkedHashMap<>();
+    var stays = new StayMoves(surveyFactory, survey);
+    Map<NoticeRef, StaySearch.Choice> rebuilt = new LinkedHashMap<>();
     for (Move move : checked) {
       Notice notice =
           findLiveVersion(move.flight())
@@ -216,14 +225,23 @@ final class PlanApplication implements PlanTask {
                       Sentence.of("plan.check.outdated", move.view().reference())));
       survey.addFlight(MovableFlight.load(notice, surveyFactory));
       displacements.put(move.flight(), move.by());
+      if (move.stay() != null) {
+        rebuilt.put(move.flight(), stays.prepare(move.flight(), move.stay(), move.by()));
+      }
     }
     List<Rejection<NoticeRef>> rejections =
         Planner.check(survey.toPlanningProblemForCheck(ownExtentsByNotice), displacements).stream()
             .filter(each -> !isCompletedBy(each, checked))
+            // The planner knows only the present route of a flight whose stay moves.
+            .filter(each -> !rebuilt.containsKey(each.other()))
+            .filter(each ->
+                !rebuilt.containsKey(each.flight()) || RULES_OF_A_MOVE.contains(each.reason()))
             .toList();
     if (!rejections.isEmpty()) {
       throw PlanText.toRefusal(rejections.getFirst(), survey);
     }
+    stays.check(rebuilt, displacements, !ownExtentsByNotice.isEmpty());
+    return rebuilt;
   }
 
   /**

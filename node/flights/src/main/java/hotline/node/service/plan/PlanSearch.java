@@ -16,7 +16,9 @@ import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.text.Sentence;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,12 +28,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes a plan that resolves this party's conflicts. It first surveys each flight that has an
  * open conflict, by asking the other parties for their volumes near that flight, and then searches
  * briefly for moves. If other flights of this party block a move, they are surveyed too, before the
  * full search. This order avoids enquiries about flights that need not move.
+ *
+ * <p>If stays may move, the surroundings of those flights that a further brief search leaves in
+ * conflict are surveyed last, because these enquiries disclose the most.
  *
  * <p>Calls to {@link #step} must not run concurrently.
  */
@@ -52,6 +58,14 @@ final class PlanSearch implements PlanTask {
   private final List<Notice> flightsToSurvey = new ArrayList<>();
 
   private final Map<EntityId, Sentence> surveyFailureByFlight = new LinkedHashMap<>();
+
+  /** Null unless stays may move. */
+  private final @Nullable StayMoves stays;
+
+  /** The flights whose stays have yet to be surveyed, or null until they have been selected. */
+  private @Nullable Deque<NoticeRef> staysToSurvey;
+
+  private boolean isStaySurveyIncomplete;
   private int surveyedFlightCount;
   private int prefetchedFlightCount;
   private boolean hasAddedBlockingFlights;
@@ -63,10 +77,12 @@ final class PlanSearch implements PlanTask {
       TrafficSurvey.Factory surveyFactory,
       ConflictTracker conflictTracker,
       Function<NoticeRef, Optional<EnteredFlight>> enteredFlights,
-      boolean useDoubledLimits) {
+      boolean useDoubledLimits,
+      boolean movesStays) {
     this.enteredFlights = enteredFlights;
     this.surveyFactory = surveyFactory;
     survey = surveyFactory.newSurvey(useDoubledLimits);
+    stays = movesStays ? new StayMoves(surveyFactory, survey) : null;
     rateLimitWait = new RateLimitWait(surveyFactory.threads());
     openConflicts =
         conflictTracker.allPairStates().stream().filter(ConflictTracker::mayStillConflict).toList();
@@ -167,33 +183,67 @@ final class PlanSearch implements PlanTask {
           return progress();
         }
       }
+      Optional<Progress> surveying =
+          stays == null ? Optional.empty() : surveyNextStay(stays, ownExtents);
+      if (surveying.isPresent()) {
+        return surveying.get();
+      }
       problem = survey.toPlanningProblemForSearch(ownExtents);
       resolution = Planner.resolve(problem);
     } catch (RefusedException e) {
       return new Progress(
           PlanState.FAILED, e.reply().sentence(), surveyedFlightCount, surveyedFlightCount);
     }
+    StayMoves.Result result =
+        stays == null ? new StayMoves.Result(resolution, Map.of()) : stays.improve(resolution);
     proposal =
         ProposedPlan.of(
-            resolution,
-            survey,
-            openConflicts,
-            surveyFailureByFlight,
-            surveyFactory,
-            enteredFlights);
+            result, survey, openConflicts, surveyFailureByFlight, surveyFactory, enteredFlights);
     Sentence summary =
-        MoveCautions.of(resolution.displacements(), survey, surveyFactory).stream()
+        MoveCautions.of(
+                result.resolution().displacements(), result.choices(), survey, surveyFactory)
+            .stream()
             .limit(CAUTIONS_MAX)
             .reduce(
                 surveyFactory.context().withProfileNote(summaryWithCaution(problem)),
                 Sentence::followedBy);
     return new Progress(
         PlanState.READY,
-        surveyFailureByFlight.isEmpty()
+        surveyFailureByFlight.isEmpty() && !isStaySurveyIncomplete
             ? summary
             : summary.followedBy(Sentence.of("plan.ready.incomplete")),
         surveyedFlightCount,
         surveyedFlightCount);
+  }
+
+  /** Surveys the stays of one flight, and returns the progress, or empty if none is left. */
+  private Optional<Progress> surveyNextStay(StayMoves moves, Map<NoticeRef, Extents> ownExtents) {
+    if (staysToSurvey == null) {
+      staysToSurvey =
+          Planner.resolveBriefly(survey.withoutRoutes().toPlanningProblemForSearch(ownExtents))
+              .remaining()
+              .stream()
+              .map(Resolution.RemainingConflict::flight)
+              .filter(each -> survey.findMovableFlight(each).isPresent())
+              .distinct()
+              .collect(Collectors.toCollection(ArrayDeque::new));
+    }
+    if (staysToSurvey.isEmpty()) {
+      return Optional.empty();
+    }
+    try {
+      try {
+        moves.enquireBeside(staysToSurvey.getFirst());
+        rateLimitWait.recordFlightAnswered();
+      } catch (RateLimitedException e) {
+        return Optional.of(
+            rateLimitWait.progressWhileWaiting(e, surveyedFlightCount, flightsToSurvey.size()));
+      }
+    } catch (RefusedException _) {
+      isStaySurveyIncomplete = true;
+    }
+    staysToSurvey.removeFirst();
+    return Optional.of(progress());
   }
 
   /** Returns the summary, which names the flights that get a level for the opposite direction. */

@@ -149,8 +149,8 @@ public final class PlanService implements PlanApi, Closeable {
   public Reply submit(PlanRequest request) {
     try {
       return switch (request) {
-        case PlanRequest.Resolve(var useDoubledLimits) ->
-            startPlanning(Boolean.TRUE.equals(useDoubledLimits));
+        case PlanRequest.Resolve(var useDoubledLimits, var movesStays) ->
+            startPlanning(Boolean.TRUE.equals(useDoubledLimits), Boolean.TRUE.equals(movesStays));
         case PlanRequest.Apply apply -> applyPlan(apply);
         case PlanRequest.Unable(String plan) ->
             answerUnableForUnresolvedConflicts(requireReadyPlan(plan).proposal());
@@ -262,7 +262,7 @@ public final class PlanService implements PlanApi, Closeable {
             Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free")));
   }
 
-  private synchronized Reply startPlanning(boolean useDoubledLimits) {
+  private synchronized Reply startPlanning(boolean useDoubledLimits, boolean movesStays) {
     if (isApplyingPlan) {
       throw planBusyException();
     }
@@ -273,7 +273,8 @@ public final class PlanService implements PlanApi, Closeable {
             flight ->
                 noticeService.enteredFlight(
                     flight.entity().hex(), Math.toIntExact(flight.version())),
-            useDoubledLimits);
+            useDoubledLimits,
+            movesStays);
     interruptedPlans.discard();
     String id = "P-%08X".formatted(random.nextInt());
     currentPlan = new PlanRun(id, context.clock().instant(), useDoubledLimits, search);

@@ -7,6 +7,8 @@ import hotline.api.view.PlanViews.PlannedMove;
 import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.PlanViews.RemainingReason;
 import hotline.flight.FlightAirspace;
+import hotline.flight.StayMove;
+import hotline.flight.StaySearch;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The moves that the planner proposes and the conflicts that they leave unresolved, with the exact
@@ -46,13 +49,25 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
   /**
    * A proposed move. {@code requires} lists this party's flights that must move out of its way
    * first.
+   *
+   * @param stay null unless a stay also moves sideways
    */
   record Move(
       NoticeRef flight,
       Displacement by,
       List<ConflictPair> resolves,
       List<NoticeRef> requires,
-      PlannedMove view) {}
+      PlannedMove view,
+      @Nullable StayMove stay) {
+    Move(
+        NoticeRef flight,
+        Displacement by,
+        List<ConflictPair> resolves,
+        List<NoticeRef> requires,
+        PlannedMove view) {
+      this(flight, by, resolves, requires, view, null);
+    }
+  }
 
   /** A conflict that the plan does not resolve. */
   record UnresolvedConflict(ConflictPair pair, RemainingConflict view) {}
@@ -65,12 +80,13 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
    *     the reason
    */
   static ProposedPlan of(
-      Resolution<NoticeRef> resolution,
+      StayMoves.Result result,
       TrafficSurvey survey,
       List<PairState> openConflicts,
       Map<EntityId, Sentence> surveyFailureByFlight,
       TrafficSurvey.Factory node,
       Function<NoticeRef, Optional<EnteredFlight>> enteredFlights) {
+    Resolution<NoticeRef> resolution = result.resolution();
     List<UnresolvedConflict> remaining = new ArrayList<>();
     for (PairState each : openConflicts) {
       Sentence failure = surveyFailureByFlight.get(each.own().entity());
@@ -104,7 +120,13 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
     }
     List<Move> moves =
         resolution.moves().stream()
-            .map(each -> toProposedMove(each, survey, node, enteredFlights.apply(each.flight())))
+            .map(each ->
+                toProposedMove(
+                    each,
+                    result.choices().get(each.flight()),
+                    survey,
+                    node,
+                    enteredFlights.apply(each.flight())))
             .sorted(Comparator.comparing(each -> each.view().start()))
             .toList();
     int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
@@ -127,12 +149,16 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
 
   private static Move toProposedMove(
       FlightMove<NoticeRef> plannedMove,
+      StaySearch.@Nullable Choice stay,
       TrafficSurvey survey,
       TrafficSurvey.Factory node,
       Optional<EnteredFlight> entered) {
     MovableFlight flight = survey.findMovableFlight(plannedMove.flight()).orElseThrow();
     List<Notice> resolves = plannedMove.resolves().stream().map(survey::otherPartyNotice).toList();
-    FlightAirspace after = flight.after(plannedMove.displacement()).orElseThrow();
+    FlightAirspace after =
+        stay == null
+            ? flight.after(plannedMove.displacement()).orElseThrow()
+            : stay.flight().airspace();
     List<Volume> moved = after.declared().stream().map(ExactVolume::volume).toList();
     long startUs = moved.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow();
     long endUs = moved.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow();
@@ -160,7 +186,9 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
             Micros.toInstant(endUs),
             resolves.stream().map(other -> conflictReference(flight, other)).toList(),
             plannedMove.requires().stream().map(PlanText::shortReference).toList(),
-            false));
+            false,
+            stay == null ? null : StayMoves.describe(flight.airspace(), stay)),
+        stay == null ? null : stay.stay());
   }
 
   /**

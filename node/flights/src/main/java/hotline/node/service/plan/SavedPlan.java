@@ -13,7 +13,10 @@ import java.util.Optional;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The stored form of the moves that an officer has chosen from a plan. */
+/**
+ * The stored form of the moves that an officer has chosen from a plan. Those of stays are left out,
+ * because release 0.9.0 would apply only their changes of level and time.
+ */
 record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> moves) {
   /** A version of a notice. */
   record SavedRef(String entity, long version) {
@@ -66,7 +69,10 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
                 run.id,
                 Micros.fromInstant(run.startedAt),
                 run.useDoubledLimits,
-                chosenMoves.stream().map(SavedMove::of).toList()));
+                chosenMoves.stream()
+                    .filter(each -> each.stay() == null)
+                    .map(SavedMove::of)
+                    .toList()));
   }
 
   /** Returns the plan that a text describes, or empty if it is unreadable. */

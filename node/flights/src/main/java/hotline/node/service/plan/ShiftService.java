@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes the level or time of one flight, within the limits set in the terms and subject to the
@@ -78,15 +79,25 @@ final class ShiftService {
   /**
    * Signs a move of a plan that the caller has already checked for conflicts, and does not wait for
    * its outcome.
+   *
+   * @param rebuilt the flight after the move if a stay moves too, and otherwise null
    */
   Reply enqueueCheckedMove(
-      MovableFlight flight, Displacement displacement, NoticeRequest.Shift request, Terms terms) {
+      MovableFlight flight,
+      Displacement displacement,
+      @Nullable FlightAirspace rebuilt,
+      NoticeRequest.Shift request,
+      Terms terms) {
     return planningService
         .turns()
         .amendNotice(
             request.entity(),
             request.version(),
-            notice -> submitMove(notice, flight, displacement, request, terms, true));
+            notice ->
+                rebuilt == null
+                    ? submitMove(notice, flight, displacement, request, terms, true)
+                    : planningService.declareMovedNotice(
+                        notice, request, rebuilt, terms, true, statements::enqueue));
   }
 
   private Reply submitMove(

@@ -89,7 +89,12 @@ final class TakeOffAnswers {
     TakeOffCheck.Answer answer = check.answer();
     List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
     switch (answer.outcome()) {
-      case NO_KNOWN_CONFLICT -> reasons.add(Sentence.of(check.obstaclesOf(survey.now).isEmpty() ? "take-off.why.clear" : "take-off.why.only-own"));
+      case NO_KNOWN_CONFLICT ->
+          reasons.add(
+              Sentence.of(
+                  check.obstaclesOf(survey.now).isEmpty()
+                      ? "take-off.why.clear"
+                      : "take-off.why.only-own"));
       case NOT_KNOWN -> reasons.addAll(survey.describeGaps(check));
       case NO_MOVE -> reasons.add(Sentence.of("take-off.why.no-move"));
       case WAIT, OTHER_LEVEL -> {}
@@ -115,7 +120,9 @@ final class TakeOffAnswers {
       if (!isAcceptedByRecord(survey, each)) {
         cautions.add(Sentence.of("take-off.caution.refused", each.words()));
       } else if (survey.followers.isEmpty() || !option.amends()) {
-        if (answer.outcome() == Outcome.NO_MOVE && each.choice() == TakeOffChoice.WAIT && !check.obstaclesOf(option).isEmpty()) {
+        if (answer.outcome() == Outcome.NO_MOVE
+            && each.choice() == TakeOffChoice.WAIT
+            && !check.obstaclesOf(option).isEmpty()) {
           cautions.add(Sentence.of("take-off.caution.behind", each.words()));
         } else if (answer.outcome() != Outcome.NO_MOVE && !check.ownMeetingsOf(option).isEmpty()) {
           cautions.addAll(survey.describeOwnMeetings(check, option));
@@ -146,17 +153,28 @@ final class TakeOffAnswers {
   }
 
   /** Adds the next time beyond the limits that has no known conflict, from the stored answers. */
-  private static void addLaterTime(TakeOffSurvey survey, List<Candidate> candidates, List<Sentence> reasons) {
+  private static void addLaterTime(
+      TakeOffSurvey survey, List<Candidate> candidates, List<Sentence> reasons) {
     TakeOffCheck check = survey.newCheckOfNextHour();
-    check.findLaterTime().ifPresentOrElse(
-        later -> {
-          reasons.add(Sentence.of(check.isKnown(later) ? "take-off.why.later" : "take-off.why.later-not-known", minuteOf(later)));
-          // A wait behind the flights in the air is shorter, and an answer offers only one wait.
- if (candidates.stream().noneMatch(each -> each.choice() == TakeOffChoice.WAIT)) {
-            candidates.addFirst(new Candidate(TakeOffChoice.WAIT, later, Sentence.of("take-off.do.wait", minuteOf(later))));
-          }
-        },
-        () -> reasons.add(Sentence.of("take-off.why.no-later")));
+    check
+        .findLaterTime()
+        .ifPresentOrElse(
+            later -> {
+              reasons.add(
+                  Sentence.of(
+                      check.isKnown(later) ? "take-off.why.later" : "take-off.why.later-not-known",
+                      minuteOf(later)));
+              // A wait behind the flights in the air is shorter, and an answer offers only one
+              // wait.
+              if (candidates.stream().noneMatch(each -> each.choice() == TakeOffChoice.WAIT)) {
+                candidates.addFirst(
+                    new Candidate(
+                        TakeOffChoice.WAIT,
+                        later,
+                        Sentence.of("take-off.do.wait", minuteOf(later))));
+              }
+            },
+            () -> reasons.add(Sentence.of("take-off.why.no-later")));
   }
 
   private static List<Sentence> firstFew(List<Sentence> obstacles) {

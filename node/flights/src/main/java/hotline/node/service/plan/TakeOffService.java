@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import java.util.function.Predicate;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -38,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -271,7 +271,6 @@ public final class TakeOffService implements Closeable {
     TakeOffOption chosen =
         shown.options().stream()
             .filter(each -> each.choice() == request.choice())
-            
             .findFirst()
             .orElseThrow(TakeOffService::notOffered);
     TakeOffSurvey survey = surveyOf(flight);
@@ -307,19 +306,31 @@ public final class TakeOffService implements Closeable {
   private static Optional<Departure.Option> confirm(
       TakeOffAnswer shown, TakeOffOption chosen, TakeOffSurvey survey, TakeOffCheck check) {
     Optional<Departure.Option> option;
-    Predicate<Departure.Option> wasAnnounced = each -> shown.cautions().containsAll(survey.describeOwnMeetings(check, each));
+    Predicate<Departure.Option> wasAnnounced =
+        each -> shown.cautions().containsAll(survey.describeOwnMeetings(check, each));
     if (chosen.choice() == TakeOffChoice.WAIT) {
       long atUs = Micros.fromInstant(chosen.at());
       option =
           (shown.result() == TakeOffResult.NO_MOVE
-                  ? check.behind(survey::isFlying).freeOption(atUs, 0).filter(_ -> shown.cautions().contains(Sentence.of("take-off.caution.behind", chosen.words()))).or(() -> survey.confirmLaterTime(atUs))
+                  ? check
+                      .behind(survey::isFlying)
+                      .freeOption(atUs, 0)
+                      .filter(_ ->
+                          shown
+                              .cautions()
+                              .contains(Sentence.of("take-off.caution.behind", chosen.words())))
+                      .or(() -> survey.confirmLaterTime(atUs))
                   : check.toleratingOwnFlights().freeOption(atUs, 0).filter(wasAnnounced))
               .filter(each -> each.takeOffUs() > survey.now.takeOffUs());
     } else if (chosen.choice() == TakeOffChoice.NOW
         && shown.result() != TakeOffResult.NO_KNOWN_CONFLICT) {
       option = Optional.of(survey.now);
     } else {
-      option = check.toleratingOwnFlights().freeOption(survey.now.takeOffUs(), chosen.feet()).filter(wasAnnounced);
+      option =
+          check
+              .toleratingOwnFlights()
+              .freeOption(survey.now.takeOffUs(), chosen.feet())
+              .filter(wasAnnounced);
     }
     // The officer must have been warned before blocks change, and linked flights move together.
     boolean mayAmend =

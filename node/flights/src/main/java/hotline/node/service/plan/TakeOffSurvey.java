@@ -1,11 +1,11 @@
 package hotline.node.service.plan;
 
-import hotline.flight.FlightDelay;
-import hotline.flight.GridBlocks;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusedException;
 import hotline.flight.Departure;
+import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
+import hotline.flight.GridBlocks;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
@@ -139,8 +139,10 @@ final class TakeOffSurvey {
   TakeOffCheck newCheckOfNextHour() {
     Extents reach =
         Extents.enclosingWithMinima(now.airspace().declared(), terms.minima(), terms.granularity())
-            .widenedForShifts(0, FlightDelay.DELAY_MAX_US + GridBlocks.PERIOD_STEP_US, terms.granularity());
-    return checkAgainst(node.traffic().within(reach.list(), terms), survey.toPlanningProblemForSearch(ownExtents));
+            .widenedForShifts(
+                0, FlightDelay.DELAY_MAX_US + GridBlocks.PERIOD_STEP_US, terms.granularity());
+    return checkAgainst(
+        node.traffic().within(reach.list(), terms), survey.toPlanningProblemForSearch(ownExtents));
   }
 
   /**
@@ -168,11 +170,17 @@ final class TakeOffSurvey {
 
   /** Names each place at which an option newly meets an own flight. */
   List<Sentence> describeNewPlaces(Departure.Option option) {
-    return MoveCautions.describeMeetings(Map.of(retimed.ref(), retimed.flown().with(option.airspace())), survey.traffic(), node);
+    return MoveCautions.describeMeetings(
+        Map.of(retimed.ref(), retimed.flown().with(option.airspace())), survey.traffic(), node);
   }
 
   private TakeOffCheck checkAgainst(KnownTraffic traffic, PlanningProblem<NoticeRef> rules) {
-    return new TakeOffCheck(departure, now, rules, new TakeOffCheck.Knowledge(traffic,
+    return new TakeOffCheck(
+        departure,
+        now,
+        rules,
+        new TakeOffCheck.Knowledge(
+            traffic,
             retimed.flown(),
             gaps.isEmpty(),
             survey.levels().checkOf(retimed.ref()).changesToOwnLevels()));
@@ -192,7 +200,8 @@ final class TakeOffSurvey {
    */
   boolean isClearOfEarlierEntries(TakeOffCheck check) {
     return gaps.isEmpty()
-        && Stream.concat(check.toleratingOwnFlights().obstaclesOf(now).stream(), check.gapsOf(now).stream())
+        && Stream.concat(
+                check.toleratingOwnFlights().obstaclesOf(now).stream(), check.gapsOf(now).stream())
             .allMatch(each ->
                 each.source().notice() != null
                     && !each.source().party().equals(flight.party())

@@ -10,6 +10,7 @@ import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.PlannerFlights;
+import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Activity;
@@ -57,6 +58,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +101,7 @@ final class TrafficSurvey {
   private final Map<NoticeRef, MoveFindings> findingsByFlight = new HashMap<>();
   private final Map<String, Sentence> failuresByParty = new HashMap<>();
 
+  private final List<Extent> extentsBesideFlights = new ArrayList<>();
   private List<List<NoticeRef>> linked = List.of();
 
   /** The traffic of the last search or check. */
@@ -202,6 +205,30 @@ final class TrafficSurvey {
         terms,
         failuresByParty);
     movableFlights.put(flight.ref(), flight);
+  }
+
+  /**
+   * Obtains the traffic around other routes of a flight, for the next search or check.
+   *
+   * @param mayShift whether the routes may also be moved in level and time
+   */
+  void enquireAround(MovableFlight flight, List<FlightAirspace> routes, boolean mayShift)
+      throws RateLimitedException {
+    Displacement offset = flight.offset();
+    Displacement shifts =
+        mayShift
+            ? new Displacement(
+                flight.locks().level() ? 0 : moveLimits.limitFeet() + Math.abs(offset.feet()),
+                moveLimits.limitUs() + Math.abs(offset.us()))
+            : Displacement.NONE;
+    List<Extent> extents = new ArrayList<>();
+    for (Extents each : enquiryClient.extentsAround(routes, shifts, terms)) {
+      var _ = enquiryClient.fetchNearbyVolumes(each, terms, failuresByParty);
+      extents.addAll(each.list());
+    }
+    enquiryClient.fetchVolumesAtRealTimes(
+        extents, Timing.DECLARED, factory.traffic().retimedFlights(terms), terms, failuresByParty);
+    extentsBesideFlights.addAll(extents);
   }
 
   /**
@@ -402,7 +429,7 @@ final class TrafficSurvey {
       Map<NoticeRef, Extents> ownExtentsByNotice,
       List<List<NoticeRef>> groups,
       long nowUs) {
-    List<Extent> reach = new ArrayList<>();
+    List<Extent> reach = new ArrayList<>(extentsBesideFlights);
     movableFlights
         .values()
         .forEach(flight ->
@@ -428,8 +455,7 @@ final class TrafficSurvey {
                 || (!it.timing().isAsDeclared() && !moving.contains(it.id())))
         .filter(each -> flown.putIfAbsent(each.ref(), each) == null)
         .forEach(each ->
-            flights.add(
-                PlannerFlights.toFixedFlight(each.ref(), each.airspace(), each.delayUs())));
+            flights.add(PlannerFlights.toFixedFlight(each.ref(), each.airspace(), each.delayUs())));
     ownExtentsByNotice.forEach((ref, extents) -> {
       if (!flown.containsKey(ref)
           && all.hasGapFor(ref)
@@ -464,10 +490,7 @@ final class TrafficSurvey {
         || !callSign.equals(callSignOf(other.ref()).map(LinkedFlights::normalise));
   }
 
-  /**
-   * Returns whether the {@link MoveFindings} and the parties' conditions permit a move. A move is
-   * forbidden if a party's condition allows the flight now, but would not allow it after the move.
-   */
+  /** Returns whether the {@link MoveFindings} and the parties' conditions permit a move. */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
     if (flight == null) {
@@ -479,22 +502,26 @@ final class TrafficSurvey {
           ? Permission.NOT_KNOWN
           : obstacle.kind() == Kind.OWN_FLIGHT ? Permission.OCCUPIED_BY_OWN : Permission.OCCUPIED;
     }
+    return staysWithinConditions(flight, () -> flight.after(move))
+        ? Permission.ALLOWED
+        : Permission.FORBIDDEN;
+  }
+
+  /** Returns whether each party's condition that allows a flight now also allows it afterwards. */
+  boolean staysWithinConditions(MovableFlight flight, Supplier<Optional<FlightAirspace>> after) {
     Notice notice = flight.notice();
     List<Condition> covering = notice == null ? List.of() : conditionsThatAllow(notice);
-    if (notice == null || covering.isEmpty()) {
-      return Permission.ALLOWED;
-    }
-    boolean covered =
-        flight
-            .after(move)
-            .map(FlightAirspace::declared)
+    return notice == null
+        || covering.isEmpty()
+        || after
+            .get()
             .map(moved ->
                 new Activity(
-                    notice.category(), Extents.enclosing(moved, terms.granularity()).list()))
+                    notice.category(),
+                    Extents.enclosing(moved.declared(), terms.granularity()).list()))
             .filter(moved ->
                 covering.stream().allMatch(each -> Coverage.of(moved, each, terms).covered()))
             .isPresent();
-    return covered ? Permission.ALLOWED : Permission.FORBIDDEN;
   }
 
   private List<Condition> conditionsThatAllow(Notice notice) {

@@ -41,7 +41,8 @@ class MoveQueueTest {
           Instant.EPOCH,
           List.of(),
           List.of(),
-          false);
+          false,
+          null);
 
   private static NoticeRef flight(int number) {
     byte[] id = new byte[EntityId.LENGTH_BYTES];
