@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import java.util.stream.IntStream;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.NoticeRef;
@@ -31,6 +32,36 @@ public final class StaySearch {
    */
   public record Choice(StayMove stay, Displacement by, FlownFlight flight) {}
 
+  /** The caller's restrictions. */
+  public interface Restrictions {
+    /** Returns whether the ground allows a route at its levels, whatever its time. */
+    boolean allowsRoute(StayMove stay, FlightAirspace route);
+
+    /** Returns whether a choice may be proposed. Only the best choices are asked about. */
+    boolean allows(Choice choice);
+  }
+
+  /**
+   * A choice that has been compared with the other parties' flights only.
+   *
+   * @param route the flight at its new level, and at its present time
+   * @param rank the position of {@code by} among the moves, the cheapest first
+   */
+  private record Candidate(StayMove stay, FlightAirspace route, Displacement by, int rank, int conflicts) {
+    static final Comparator<Candidate> BEST_FIRST =
+        Comparator.comparingInt(Candidate::conflicts)
+            .thenComparingInt(Candidate::rank)
+            .thenComparing(it -> 4 * it.stay.entered().distanceMm(it.stay.to()) > 3 * StayMove.DISTANCE_MAX_MM)
+            .thenComparingLong(it -> GridBlocks.spanOf(it.route.declared()).endUs());
+  }
+
+  /** The time that a change of time leaves to another party's flight, as in the planner. */
+  private static final long GAP_US = 60_000_000;
+
+  /** These bound the number of candidates that are checked in full, for each flight. */
+  private static final int TIMES_PER_ROUTE_MAX = 4;
+  private static final int CHECKED_MAX = 150;
+
   private final KnownTraffic traffic;
   private final Map<NoticeRef, FlownFlight> planned;
 
@@ -50,49 +81,68 @@ public final class StaySearch {
   }
 
   /**
-   * Chooses the move that leaves a flight the fewest conflicts, and then the shortest one. The
-   * result is empty unless it leaves fewer than the plan does so far.
+   * Chooses the move that leaves a flight the fewest conflicts, then the cheapest change of level
+   * and time, and then the shortest way. The result is empty unless it leaves fewer conflicts than
+   * the plan does so far.
    *
    * @param rebuilt the flight after each possible move of a stay
-   * @param by the change of level and time that the plan has for the flight. It is dropped if the
-   *     move of the stay does as well without it
-   * @param isPermitted the caller's restrictions, which are asked about the best choices only
+   * @param moves the changes of level and time that may go with it, the cheapest first
    */
-  public Optional<Choice> choose(
-      FlownFlight present,
-      Map<StayMove, FlightAirspace> rebuilt,
-      Displacement by,
-      Predicate<Choice> isPermitted) {
-    record Scored(Choice choice, int conflicts) {}
-    int conflictsLeft = conflictsOf(planned.getOrDefault(present.ref(), present)).size();
-    List<Scored> better = new ArrayList<>();
-    rebuilt.forEach((stay, airspace) -> {
-      for (Displacement each : Stream.of(Displacement.NONE, by).distinct().toList()) {
-        airspace
-            .moved(each)
-            .map(moved -> new Choice(stay, each, present.with(moved)))
-            .map(choice -> new Scored(choice, conflictsOf(choice.flight).size()))
-            .filter(scored -> scored.conflicts < conflictsLeft)
-            .ifPresent(better::add);
+  public Optional<Choice> choose(FlownFlight present, Map<StayMove, FlightAirspace> rebuilt, List<Displacement> moves, Restrictions restrictions) {
+    List<NoticeRef> before = conflictsOf(present);
+    int conflictsMax = conflictsOf(planned.getOrDefault(present.ref(), present)).size() - 1;
+    long spreadUs = GAP_US + moves.stream().mapToLong(each -> Math.abs(each.us())).max().orElse(0);
+    Choice best = null;
+    int checksLeft = CHECKED_MAX;
+    // The levels are tried in order of cost, and a later one must resolve more.
+    for (long feet : moves.stream().mapToLong(Displacement::feet).distinct().toArray()) {
+      List<Candidate> candidates = new ArrayList<>();
+      for (var each : rebuilt.entrySet()) {
+        FlightAirspace route = conflictsMax < 0 ? null : each.getValue().moved(new Displacement(feet, 0)).orElse(null);
+        if (route != null && restrictions.allowsRoute(each.getKey(), route)) {
+          var comparison = traffic.compare(present.with(route), spreadUs, Finding::isDeclaredConflict);
+          int max = conflictsMax;
+          IntStream.range(0, moves.size())
+              .filter(rank -> moves.get(rank).feet() == feet)
+              .mapToObj(rank -> new Candidate(each.getKey(), route, moves.get(rank), rank, countConflicts(comparison, moves.get(rank).us(), before)))
+              .filter(it -> it.conflicts <= max)
+              .sorted(Candidate.BEST_FIRST)
+              .limit(TIMES_PER_ROUTE_MAX)
+              .forEach(candidates::add);
+        }
       }
-    });
-    Optional<Choice> best =
-        better.stream()
-            .sorted(
-                Comparator.comparingInt(Scored::conflicts)
-                    .thenComparing(it ->
-                        4 * it.choice.stay.entered().distanceMm(it.choice.stay.to())
-                            > 3 * StayMove.DISTANCE_MAX_MM)
-                    .thenComparing(it -> !it.choice.by.equals(Displacement.NONE))
-                    .thenComparingLong(it -> it.choice.flight.times().endUs()))
-            .map(Scored::choice)
-            .filter(it ->
-                findObstacle(present, it.flight).isEmpty()
-                    && findOwnObstacle(present, it.flight).isEmpty()
-                    && isPermitted.test(it))
-            .findFirst();
-    best.ifPresent(choice -> planned.put(present.ref(), choice.flight));
-    return best;
+      candidates.sort(Candidate.BEST_FIRST);
+      for (int i = 0; i < candidates.size() && checksLeft > 0; i++, checksLeft--) {
+        Optional<Choice> choice = confirm(present, candidates.get(i)).filter(restrictions::allows);
+        if (choice.isPresent()) {
+          best = choice.get();
+          conflictsMax = candidates.get(i).conflicts - 1;
+          break;
+        }
+      }
+    }
+    if (best != null) {
+      planned.put(present.ref(), best.flight);
+    }
+    return Optional.ofNullable(best);
+  }
+
+  /** Counts the conflicts after a change of time. One that is new rules the change out. */
+  private static int countConflicts(KnownTraffic.Comparison comparison, long us, List<NoticeRef> before) {
+    List<NoticeRef> after =
+        (us == 0 ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
+            .flatMap(each -> comparison.findingsAfter(each).stream())
+            .map(each -> each.source().flight())
+            .distinct()
+            .toList();
+    return before.containsAll(after) ? after.size() : Integer.MAX_VALUE;
+  }
+
+  private Optional<Choice> confirm(FlownFlight present, Candidate candidate) {
+    return candidate.route.moved(new Displacement(0, candidate.by.us()))
+        .map(present::with)
+        .filter(after -> findOwnObstacle(present, after).isEmpty() && findObstacle(present, after).isEmpty())
+        .map(after -> new Choice(candidate.stay, candidate.by, after));
   }
 
   /** Returns the other parties' flights with which a flight conflicts as declared. */

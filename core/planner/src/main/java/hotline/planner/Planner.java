@@ -1,5 +1,7 @@
 package hotline.planner;
 
+import java.util.Comparator;
+import java.util.stream.IntStream;
 import hotline.planner.EjectionChainSearch.Effort;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -110,6 +112,23 @@ public final class Planner {
   public static <K> List<Rejection<K>> check(
       PlanningProblem<K> problem, Map<K, Displacement> moves) {
     return MoveValidator.findRejections(problem, moves);
+  }
+
+  /**
+   * Returns the moves that the limits, locks and constraints of an own flight allow, the cheapest
+   * first, beginning with no move. Neither the traffic nor the restrictions are considered.
+   *
+   * @throws IllegalArgumentException if {@code flight} is not an own flight
+   */
+  public static <K> List<Displacement> movesWithinLimits(PlanningProblem<K> problem, K flight) {
+    OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
+    var rules = new MoveRules(own, OwnGeometry.of(own, problem.minima()), problem.limits(), problem.nowUs());
+    MoveGrid grid = MoveGrid.of(problem.limits(), own.offset());
+    return IntStream.range(0, grid.cellCount())
+        .mapToObj(grid::displacementOf)
+        .filter(move -> rules.findObstacle(move).isEmpty())
+        .sorted(Comparator.comparingInt(rules::moveCost))
+        .toList();
   }
 
   /**

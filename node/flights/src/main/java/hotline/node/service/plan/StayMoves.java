@@ -1,5 +1,7 @@
 package hotline.node.service.plan;
 
+import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
 import hotline.airspace.Circle;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
@@ -102,10 +104,11 @@ final class StayMoves {
         || sortie.startUs() <= flight.readAtUs() + TimeUnit.MICROSECONDS.convert(LEAD_TIME_MIN)) {
       return;
     }
+    // A stay that is too low may still move if the flight also climbs.
+    var climb = new Displacement(flight.locks().level() ? 0 : Math.max(0, survey.limits().limitFeet() - flight.offset().feet()), 0);
     Map<StayMove, FlightAirspace> candidates = new LinkedHashMap<>();
     for (StayMove move : StayMove.candidatesOf(sortie)) {
-      rebuilt(flight, move)
-          .filter(it -> keepsToTheGround(flight, move, it))
+      rebuilt(flight, move).filter(it -> it.moved(climb).filter(high -> keepsToTheGround(flight, move, high)).isPresent())
           .ifPresent(it -> candidates.put(move, it));
     }
     if (!candidates.isEmpty()) {
@@ -128,6 +131,20 @@ final class StayMoves {
     return crossings.findExactCrossings(airspace.flown().volumes(), 0).stream()
         .map(LineCrossing::line)
         .toList();
+  }
+
+  private StaySearch.Restrictions restrictionsOf(MovableFlight flight) {
+    return new StaySearch.Restrictions() {
+      @Override
+      public boolean allowsRoute(StayMove stay, FlightAirspace route) {
+        return keepsToTheGround(flight, stay, route);
+      }
+
+      @Override
+      public boolean allows(Choice choice) {
+        return isPermitted(flight, choice);
+      }
+    };
   }
 
   private boolean isPermitted(MovableFlight flight, Choice choice) {
@@ -158,7 +175,7 @@ final class StayMoves {
   }
 
   /** Adds moves of stays to the result of the survey's last search. */
-  Result improve(Resolution<NoticeRef> resolution) {
+  Result improve(PlanningProblem<NoticeRef> problem, Resolution<NoticeRef> resolution) {
     var search =
         new StaySearch(
             survey.traffic(), MoveCautions.flightsAfter(resolution.displacements(), survey));
@@ -172,9 +189,11 @@ final class StayMoves {
         continue;
       }
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
-      Displacement by = resolution.displacements().getOrDefault(ref, Displacement.NONE);
-      search
-          .choose(flight.flown(), candidates, by, it -> isPermitted(flight, it))
+      List<Displacement> shifts =
+          Planner.movesWithinLimits(problem, ref).stream()
+              .filter(it -> it.feet() <= 0 || survey.terrainConstraintsOf(flight).permits(it.feet(), flight.movesFromUs()))
+              .toList();
+      search.choose(flight.flown(), candidates, shifts, restrictionsOf(flight))
           .ifPresent(choice -> {
             List<NoticeRef> left = search.conflictsOf(choice.flight());
             List<NoticeRef> resolved =

@@ -174,6 +174,10 @@ final class TrafficSurvey {
     return terms;
   }
 
+  MoveLimits limits() {
+ return moveLimits;
+}
+
   /**
    * Returns a survey of the same flights in which every broad flight is only its blocks. A decision
    * that other parties can observe, such as which flight to enquire about, is made from it.
