@@ -1,4 +1,4 @@
-<%-- The locks of an own flight's level and time. --%>
+<%-- The locks of an own flight's level, time and stays. --%>
 @import hotline.api.request.PlanRequest
 @import hotline.api.view.PlanViews.FlightLock
 @import hotline.api.view.FlightViews
@@ -17,5 +17,12 @@
            checked="${lock.filter(FlightLock::time).isPresent()}">
     ${page.text("plan.lock.time")}
   </label>
+  @if(page.api().notices().enteredFlight(notice.entity(), notice.version()).map(each -> each.sortie()).filter(each -> !each.stays().isEmpty()).isPresent())
+    <label class="field">
+      <input type="checkbox" name="${form.checkedFieldName("stays")}" value="yes"
+             checked="${lock.filter(FlightLock::stays).isPresent()}">
+      ${page.text("plan.lock.stays")}
+    </label>
+  @endif
   <button class="btn big">${page.text("plan.lock.save")}</button>
 `)

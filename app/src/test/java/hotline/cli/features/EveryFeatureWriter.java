@@ -189,7 +189,7 @@ final class EveryFeatureWriter {
     site.run("south", "notice export --out FOLDER/day.xlsx --day " + day);
     JsonNode own =
         flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
-    site.run("south", "conflict lock --level " + own.get("reference").asString());
+    site.run("south", "conflict lock --level --stays " + own.get("reference").asString());
     // Earlier releases have no intended meetings.
     if (site.attempt("south", "notice meetings").code() == 0) {
       List<String> references =

@@ -93,22 +93,22 @@ public final class ConflictCommand {
   @Command(
       footer = "hotline conflict lock --data south --level N-E37R3",
       description =
-          "Locks the level or the time of one of this party's flights, so that no planned move"
+          "Locks the level, the time or the stays of one of this party's flights, so that no planned move"
               + " changes it.")
   int lock(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
       @Option(names = "--level", description = "Lock the level.") boolean level,
-      @Option(names = "--time", description = "Lock the time.") boolean time) {
-    if (!level && !time) {
-      throw node.usageError("Give --level, --time or both.");
+      @Option(names = "--time", description = "Lock the time.") boolean time, @Option(names = "--stays", description = "Lock the places of the stays.") boolean stays) {
+    if (!level && !time && !stays) {
+      throw node.usageError("Give --level, --time, --stays or several of them.");
     }
     return node.submit(line ->
         new PlanRequest.Lock(
             NoticeCommand.findNotice(line, reference).entity(),
             level ? true : null,
-            time ? true : null));
+            time ? true : null, stays ? true : null));
   }
 
   @Command(
@@ -119,12 +119,12 @@ public final class ConflictCommand {
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference) {
     return node.submit(line ->
-        new PlanRequest.Lock(NoticeCommand.findNotice(line, reference).entity(), false, false));
+        new PlanRequest.Lock(NoticeCommand.findNotice(line, reference).entity(), false, false, false));
   }
 
   @Command(
       footer = "hotline conflict locks --data south",
-      description = "Lists this party's flights whose level or time is locked.")
+      description = "Lists this party's flights that have a lock.")
   int locks(@Mixin NodeOptions node) {
     return node.queryAndPrint(api -> api.planner().locks(), PlanPrinter::printLocks);
   }

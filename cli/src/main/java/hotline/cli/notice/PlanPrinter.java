@@ -59,10 +59,10 @@ final class PlanPrinter {
   }
 
   static void printLocks(Output output, List<FlightLock> locks) {
-    Table table = new Table("FLIGHT", "LEVEL", "TIME");
+    Table table = new Table("FLIGHT", "LEVEL", "TIME", "STAYS");
     for (FlightLock lock : locks) {
       table.addRow(
-          lock.reference(), lock.level() ? "locked" : "free", lock.time() ? "locked" : "free");
+          lock.reference(), lock.level() ? "locked" : "free", lock.time() ? "locked" : "free", lock.stays() ? "locked" : "free");
     }
     output.printTable(table, "No flight is locked.");
   }

@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
@@ -32,14 +33,7 @@ public final class StaySearch {
    */
   public record Choice(StayMove stay, Displacement by, FlownFlight flight) {}
 
-  /** The caller's restrictions. */
-  public interface Restrictions {
-    /** Returns whether the ground allows a route at its levels, whatever its time. */
-    boolean allowsRoute(StayMove stay, FlightAirspace route);
-
-    /** Returns whether a choice may be proposed. Only the best choices are asked about. */
-    boolean allows(Choice choice);
-  }
+  
 
   /**
    * A choice that has been compared with the other parties' flights only.
@@ -87,8 +81,10 @@ public final class StaySearch {
    *
    * @param rebuilt the flight after each possible move of a stay
    * @param moves the changes of level and time that may go with it, the cheapest first
+   * @param allowsRoute whether the ground allows a route at its levels, whatever its time
+   * @param isPermitted the caller's other restrictions, which are asked about the best choices only
    */
-  public Optional<Choice> choose(FlownFlight present, Map<StayMove, FlightAirspace> rebuilt, List<Displacement> moves, Restrictions restrictions) {
+  public Optional<Choice> choose(FlownFlight present, Map<StayMove, FlightAirspace> rebuilt, List<Displacement> moves, BiPredicate<StayMove, FlightAirspace> allowsRoute, Predicate<Choice> isPermitted) {
     List<NoticeRef> before = conflictsOf(present);
     int conflictsMax = conflictsOf(planned.getOrDefault(present.ref(), present)).size() - 1;
     long spreadUs = GAP_US + moves.stream().mapToLong(each -> Math.abs(each.us())).max().orElse(0);
@@ -99,7 +95,7 @@ public final class StaySearch {
       List<Candidate> candidates = new ArrayList<>();
       for (var each : rebuilt.entrySet()) {
         FlightAirspace route = conflictsMax < 0 ? null : each.getValue().moved(new Displacement(feet, 0)).orElse(null);
-        if (route != null && restrictions.allowsRoute(each.getKey(), route)) {
+        if (route != null && allowsRoute.test(each.getKey(), route)) {
           var comparison = traffic.compare(present.with(route), spreadUs, Finding::isDeclaredConflict);
           int max = conflictsMax;
           IntStream.range(0, moves.size())
@@ -113,7 +109,7 @@ public final class StaySearch {
       }
       candidates.sort(Candidate.BEST_FIRST);
       for (int i = 0; i < candidates.size() && checksLeft > 0; i++, checksLeft--) {
-        Optional<Choice> choice = confirm(present, candidates.get(i)).filter(restrictions::allows);
+        Optional<Choice> choice = confirm(present, candidates.get(i)).filter(isPermitted);
         if (choice.isPresent()) {
           best = choice.get();
           conflictsMax = candidates.get(i).conflicts - 1;

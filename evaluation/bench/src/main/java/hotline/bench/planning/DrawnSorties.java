@@ -1,5 +1,6 @@
 package hotline.bench.planning;
 
+import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.Footprint;
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
@@ -39,6 +40,11 @@ final class DrawnSorties {
         }
       };
 
+  static final BandReader BANDS =
+      new BandReader(new InputReader(DAY_START_US - 3_600_000_000L, List.of(), TermsDefaults.SEPARATION.datumMarginFt()), FLAT_LAND, 200);
+  static final SortieBuilder.Clauses CLAUSES =
+      new SortieBuilder.Clauses(TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS);
+
   private static final long NM = 1_852_000;
   private static final long MINUTE_US = 60_000_000;
   private static final Position WEST_BASE = Position.ofDegrees(46.9, 7.4);
@@ -67,26 +73,21 @@ final class DrawnSorties {
     } while (orbit.distanceMm(base) < 40 * NM);
     boolean leavesEastward = orbit.lngNanodegrees() > base.lngNanodegrees();
     double knots = random.nextInt(250, 351);
-    return new SortieBuilder(
-            new BandReader(
-                new InputReader(DAY_START_US, List.of(), TermsDefaults.SEPARATION.datumMarginFt()),
-                FLAT_LAND,
-                200),
-            new SortieBuilder.Clauses(
-                TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-            options,
-            base,
-            takeOffUs)
+    Level out = cruisingLevel(random, leavesEastward);
+    long stayMinutes = random.nextLong(20, 121);
+    Level stay = Level.of("FL" + 10 * random.nextInt(10, 26));
+    Level back = cruisingLevel(random, !leavesEastward);
+    // A plan that moves the stay rebuilds the sortie from its text.
+    String text =
+        "%1$s [take off, %3$d kt] to %2$s [%4$s] to %2$s [%5$s, stay %6$d min, 10 NM] to %1$s [%7$s, land]"
+            .formatted(TypedPosition.write(base), TypedPosition.write(orbit), (long) knots, out.floor(), stay.floor(), stayMinutes, back.floor());
+    return new SortieBuilder(BANDS, CLAUSES, options, base, takeOffUs)
         .ground(0, 0, null)
-        .flyTo(1, orbit, cruisingLevel(random, leavesEastward), knots)
-        .stay(
-            2,
-            random.nextLong(20, 121) * MINUTE_US,
-            10 * NM,
-            Level.of("FL" + 10 * random.nextInt(10, 26)))
-        .flyTo(3, base, cruisingLevel(random, !leavesEastward), knots)
+        .flyTo(1, orbit, out, knots)
+        .stay(2, stayMinutes * MINUTE_US, 10 * NM, stay)
+        .flyTo(3, base, back, knots)
         .ground(3, 0, null)
-        .build("");
+        .build(text);
   }
 
   private static Level cruisingLevel(SplittableRandom random, boolean isEastward) {

@@ -1,5 +1,18 @@
 package hotline.bench.planning;
 
+import hotline.flight.Timing;
+import hotline.flight.Sortie;
+import hotline.planner.Resolution;
+import hotline.node.service.notice.SortieReader;
+import hotline.flight.StayMove;
+import java.util.Optional;
+import hotline.flight.StaySearch;
+import java.util.LinkedHashMap;
+import hotline.flight.KnownTraffic;
+import hotline.airspace.AgreedMinima;
+import java.util.Objects;
+import hotline.flight.FlownFlight;
+import java.util.Collection;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.PlannerFlights;
@@ -33,17 +46,18 @@ import java.util.stream.Stream;
 /**
  * Counts the conflicts between two parties' {@linkplain DrawnSorties sorties}, when they are exact,
  * broad, and broad with one band. The parties then plan the exact sorties in turn, twice each
- * within the default limits, and twice each searching twice as far. Each sees only the other's
+ * within the default limits, and twice each searching twice as far and moving stays. Each sees only the other's
  * current plans.
  *
- * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default for the
- * slowest rate of climb and descent. It uses the days with the seeds 1 to 6.
+ * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default rates of climb
+ * and descent. It uses the days with the seeds 1 to 6.
  */
 public final class SortieRounds {
   private static final int DAYS = 6;
-  private static final long DEFAULT_FEET_PER_MINUTE = 1_000;
+  private static final Sortie.Rates DEFAULT_RATES = new Sortie.Rates(1_000, 750);
 
   private static final int PLANS = 4;
+  private static final AgreedMinima MINIMA = TermsDefaults.SEPARATION.minimaWith(List.of());
   private static final MoveLimits LIMITS =
       new MoveLimits(
           TermsDefaults.PLANNING.verticalStepFt(),
@@ -54,7 +68,7 @@ public final class SortieRounds {
   private SortieRounds() {}
 
   public static void main(String[] args) {
-    long rate = args.length == 0 ? DEFAULT_FEET_PER_MINUTE : Long.parseLong(args[0]);
+    Sortie.Rates rate = args.length == 0 ? DEFAULT_RATES : new Sortie.Rates(Long.parseLong(args[0]), Long.parseLong(args[0]));
     System.out.printf(
         "%4s %8s %6s %9s %6s %6s %11s%n",
         "seed", "sorties", "broad", "one band", "exact", "left", "twice as far");
@@ -69,14 +83,15 @@ public final class SortieRounds {
           countConflicts(day(seed, rate, false, FlightAirspace::broad)),
           countConflicts(day(seed, rate, true, FlightAirspace::broad)),
           countConflicts(exact),
-          plan(exact, offsets, LIMITS),
-          plan(exact, offsets, LIMITS.withDoubledLimits()));
+          plan(exact, offsets, /* isSecondSearch= */ false),
+          plan(exact, offsets, /* isSecondSearch= */ true));
     }
   }
 
   /** Lets the parties move their flights in turn, and returns the number of conflicts left. */
   private static int plan(
-      List<List<FlightAirspace>> parties, Map<NoticeRef, Displacement> offsets, MoveLimits limits) {
+      List<List<FlightAirspace>> parties, Map<NoticeRef, Displacement> offsets, boolean isSecondSearch) {
+ MoveLimits limits = isSecondSearch ? LIMITS.withDoubledLimits() : LIMITS;
     for (int turn = 0; turn < PLANS && countConflicts(parties) > 0; turn++) {
       int party = turn % 2;
       List<FlightAirspace> flights = parties.get(party);
@@ -106,33 +121,54 @@ public final class SortieRounds {
               .map(each ->
                   new OtherFlight<>(each.notice(), PlannerFlights.toFlightVolumes(each.volumes())))
               .toList();
-      Map<NoticeRef, Displacement> moves =
-          Planner.resolve(
-                  new PlanningProblem<>(
-                      own,
-                      others,
-                      TermsDefaults.SEPARATION.minimaWith(List.of()),
-                      limits,
-                      0,
-                      MoveRestrictions.none()))
-              .displacements();
-      for (int i = 0; i < flights.size(); i++) {
-        Displacement move = moves.getOrDefault(refOf(party, i), Displacement.NONE);
-        flights.set(i, flights.get(i).moved(move).orElseThrow());
-        offsets.merge(refOf(party, i), move, Displacement::plus);
+      var problem = new PlanningProblem<>(own, others, MINIMA, limits, 0, MoveRestrictions.none());
+      Resolution<NoticeRef> resolution = Planner.resolve(problem);
+      Map<NoticeRef, Displacement> moves = new HashMap<>(resolution.displacements());
+      Map<NoticeRef, FlownFlight> present = new LinkedHashMap<>();
+      for (FlightAirspace each : flights) {
+        NoticeRef ref = refOf(party, present.size());
+        present.put(ref, new FlownFlight(ref, each, Timing.DECLARED, FlownFlight.Company.NONE, MINIMA));
       }
+      Map<NoticeRef, FlownFlight> planned = new LinkedHashMap<>();
+      present.forEach((ref, each) -> planned.put(ref, each.with(each.airspace().moved(moves.getOrDefault(ref, Displacement.NONE)).orElseThrow())));
+      var search = new StaySearch(trafficOf(present.values(), noticesOf(parties, 1 - party)), planned);
+      if (isSecondSearch) {
+        resolution.remaining().stream().map(Resolution.RemainingConflict::flight).distinct()
+            .forEach(ref -> moveStay(search, Objects.requireNonNull(present.get(ref)), problem).ifPresent(it -> moves.put(ref, it.by())));
+      }
+      flights.clear();
+      search.planned().values().forEach(each -> flights.add(each.airspace()));
+      moves.forEach((ref, move) -> offsets.merge(ref, move, Displacement::plus));
     }
     return countConflicts(parties);
   }
 
+  private static KnownTraffic trafficOf(Collection<FlownFlight> own, List<NoticeVolumes> others) {
+    List<KnownTraffic.Entry> entries = new ArrayList<>();
+    own.forEach(each -> entries.add(new KnownTraffic.OwnFlight(KnownTraffic.Source.of("own", each.ref()), each)));
+    others.forEach(each -> entries.add(new KnownTraffic.OtherFlight(KnownTraffic.Source.of("other", each.notice()), each.volumes(), Timing.DECLARED)));
+    return new KnownTraffic("own", entries, MINIMA, TermsDefaults.GRANULARITY, 0);
+  }
+
+  private static Optional<StaySearch.Choice> moveStay(StaySearch search, FlownFlight flight, PlanningProblem<NoticeRef> problem) {
+    Sortie sortie = Objects.requireNonNull(flight.airspace().flown().sortie());
+    Map<StayMove, FlightAirspace> rebuilt = new LinkedHashMap<>();
+    for (StayMove move : StayMove.candidatesOf(sortie)) {
+      SortieReader.withMovedStay(sortie, move, DrawnSorties.BANDS, DrawnSorties.CLAUSES)
+          .ifPresent(each -> rebuilt.put(move, FlightAirspace.exact(FlownRoute.of(each))));
+    }
+    return search.choose(flight, rebuilt, Planner.movesWithinLimits(problem, flight.ref()),
+        (move, route) -> move.clearsTerrain(route.flown(), DrawnSorties.FLAT_LAND, TermsDefaults.SEPARATION.datumMarginFt()), _ -> true);
+  }
+
   /** Returns the flights of both parties. */
   private static List<List<FlightAirspace>> day(
-      long seed, long rate, boolean hasOneBand, Function<FlownRoute, FlightAirspace> form) {
+      long seed, Sortie.Rates rate, boolean hasOneBand, Function<FlownRoute, FlightAirspace> form) {
     return Stream.of(0, 1)
         .<List<FlightAirspace>>map(party ->
-            DrawnSorties.draw(seed, party, new SortieBuilder.Options(rate, 0, 0, hasOneBand))
+            DrawnSorties.draw(seed, party, new SortieBuilder.Options(rate.climbFeetPerMinute(), 0, 0, hasOneBand))
                 .stream()
-                .map(FlownRoute::of)
+                .map(each -> FlownRoute.of(each.withRates(rate)))
                 .map(form)
                 .collect(Collectors.toCollection(ArrayList::new)))
         .toList();

@@ -63,6 +63,14 @@ public enum FlightData {
           (store, flight) -> store.moveRestrictions().export(flight.entity()),
           (store, flight, value) -> store.moveRestrictions().restore(flight.entity(), value))),
 
+  /** Whether the places of the stays are locked against moves. */
+  STAY_LOCK(
+      List.of(MoveRestrictionStore.CREATE_STAY_TABLE_SQL),
+      Lifetime.PERMANENT,
+      Transfer.copied(
+          (store, flight) -> Optional.of("locked").filter(_ -> store.moveRestrictions().areStaysLocked(flight.entity())),
+          (store, flight, _) -> store.moveRestrictions().setStaysLocked(flight.entity(), true))),
+
   /** Whether the flight is a published reservation, and whether the planner may move it. */
   SOURCE(
       List.of(EnteredFlightStore.CREATE_TABLE_SQL),

@@ -13,13 +13,16 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the restrictions on moving this party's flights to another level or time: whether a
- * flight's level or time is locked, and how far the flight has already been moved. This class is
+ * flight's level, its time or the places of its stays are locked, and how far the flight has already been moved. This class is
  * thread-safe.
  */
 public final class MoveRestrictionStore {
   static final String CREATE_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS flight_lock (entity BLOB NOT NULL PRIMARY KEY,"
           + " level INTEGER NOT NULL, time INTEGER NOT NULL) STRICT";
+
+  static final String CREATE_STAY_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS stay_lock (entity BLOB NOT NULL PRIMARY KEY, locked INTEGER NOT NULL) STRICT";
 
   /** Whether a flight's level and its time are each locked against being changed by a move. */
   public record FlightLocks(boolean level, boolean time) {
@@ -32,8 +35,12 @@ public final class MoveRestrictionStore {
   /** The level and time locks of each flight. Guarded by this object's lock. */
   private final FlightRowCache<FlightLocks> locksByNotice;
 
+  /** Guarded by this object's lock. */
+  private final FlightRowCache<Boolean> stayLocks;
+
   MoveRestrictionStore(NodeDatabase database) throws IOException {
     this.database = database;
+    stayLocks = new FlightRowCache<>(database, "SELECT entity, locked FROM stay_lock WHERE locked", row -> row.getBoolean(2));
     locksByNotice =
         new FlightRowCache<>(
             database,
@@ -58,6 +65,17 @@ public final class MoveRestrictionStore {
             newLocks.level() ? 1L : 0L,
             newLocks.time() ? 1L : 0L);
     locksByNotice.put(entity, newLocks);
+  }
+
+  /** Returns whether the places of a flight's stays are locked. */
+  public synchronized boolean areStaysLocked(EntityId entity) {
+    return stayLocks.find(entity).orElse(false);
+  }
+
+  /** Locks or unlocks the places of a flight's stays. The change is durable on return. */
+  public synchronized void setStaysLocked(EntityId entity, boolean locked) throws IOException {
+    int _ = database.executeUpdate("INSERT OR REPLACE INTO stay_lock VALUES (?, ?)", entity.bytes(), locked ? 1L : 0L);
+    stayLocks.put(entity, locked);
   }
 
   /**

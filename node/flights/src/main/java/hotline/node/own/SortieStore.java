@@ -1,5 +1,6 @@
 package hotline.node.own;
 
+import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
@@ -44,6 +45,8 @@ final class SortieStore {
                   .addSerializer(ExactVolume.class, new VolumeWriter())
                   .addDeserializer(ExactVolume.class, new VolumeReader()))
           .build();
+
+  private static final Pattern NEWER_ITEM = Pattern.compile("(?:\\[|, )(?:descent |fixed[,\\]])");
 
   private final NodeDatabase database;
 
@@ -126,8 +129,13 @@ final class SortieStore {
     return JSON.treeToValue(members, Sortie.class);
   }
 
+  /**
+   * Returns the digest of some legs. Release 0.9.0 would fail on a text with an item that it does
+   * not know, so such legs get another digest, and it takes them as lost.
+   */
   private static String digestOf(String legs) {
-    return Merkle.leaf(legs.getBytes(StandardCharsets.UTF_8)).hex();
+    boolean isNewer = NEWER_ITEM.matcher(legs).find() && legs.contains("\"rates\":");
+    return Merkle.leaf(((isNewer ? "2" : "") + legs).getBytes(StandardCharsets.UTF_8)).hex();
   }
 
   private static final class VolumeWriter extends ValueSerializer<ExactVolume> {

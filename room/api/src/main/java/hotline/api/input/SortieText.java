@@ -64,10 +64,14 @@ public record SortieText(List<Row> rows, Map<Item, String> options, boolean uses
     /** The duration of a stay, which is on the ground if the entry is a landing. */
     STAY(false, "stay|orbit|hold|ожидание|bekleme|انتظار"),
     RADIUS(false, "radius|радиус|yarıçap|نصف القطر"),
+    /** No plan may move the stay sideways. It has no value. */
+    FIXED(false, "fixed|закреплено|sabit|ثابت"),
     WIDTH(true, "width|ширина|genişlik|عرض"),
     MARGIN(true, "margin|запас|pay|هامش"),
-    /** The slowest rate of climb and descent. */
+    /** The slowest rate of climb, and of descent unless {@link #DESCENT} is given. */
     RATE(true, "rate|climb|набор|tırmanma|معدل"),
+    /** The slowest rate of descent. */
+    DESCENT(true, "descent|снижение|alçalma|نزول"),
     /** All blocks have the same levels, if the sortie is broad. It has no value. */
     ONE_BAND(true, "one band|один диапазон|tek bant|نطاق واحد");
 

@@ -63,11 +63,16 @@ public sealed interface PlanRequest extends Request {
    *
    * @param level true to lock the flight's level, false to unlock it, or null for no change
    * @param time true to lock the flight's time, false to unlock it, or null for no change
+   * @param stays true to lock the places of its stays, false to unlock them, or null for no change
    */
   @Operation(
       path = "/notices/{entity}/lock",
       summary = "Lock or unlock the level and the time of one of this party's notices",
       right = Right.SPEAK)
-  record Lock(String entity, @Nullable Boolean level, @Nullable Boolean time)
-      implements PlanRequest {}
+  record Lock(String entity, @Nullable Boolean level, @Nullable Boolean time, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean stays) implements PlanRequest {
+    /** Creates a request that leaves the lock of the stays as it is. */
+    public Lock(String entity, @Nullable Boolean level, @Nullable Boolean time) {
+      this(entity, level, time, null);
+    }
+  }
 }

@@ -12,6 +12,8 @@ import java.util.List;
  * @param volumes the period and the heights of each volume, including climbs and descents
  * @param stays the volumes of the legs in which the aircraft stays in the air at one place
  * @param slowestFeetPerMinute the slowest rate of climb and descent that the volumes allow
+ * @param climbFeetPerMinute the slowest rate of climb
+ * @param descentFeetPerMinute the slowest rate of descent
  * @param readBack what the node has computed and assumed, for the officer to check
  */
 public record EnteredSortie(
@@ -19,7 +21,7 @@ public record EnteredSortie(
     List<Leg> legs,
     List<Span> volumes,
     List<FlightViews.Volume> stays,
-    long slowestFeetPerMinute,
+    long slowestFeetPerMinute, long climbFeetPerMinute, long descentFeetPerMinute,
     Sentence readBack) {
   /** What the aircraft does in a leg. */
   public enum Kind {

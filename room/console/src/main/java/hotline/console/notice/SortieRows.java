@@ -30,10 +30,10 @@ public record SortieRows(Map<String, List<String>> fields) {
 
   /** The optional text fields that concern the whole sortie. */
   public static final List<String> OPTIONAL_FIELDS =
-      List.of("rate", "width", "margin", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
+      List.of("rate", "descent", "width", "margin", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
 
   private static final Map<String, Item> OPTIONS =
-      Map.of("rate", Item.RATE, "width", Item.WIDTH, "margin", Item.MARGIN);
+      Map.of("rate", Item.RATE, "descent", Item.DESCENT, "width", Item.WIDTH, "margin", Item.MARGIN);
   private static final Pattern ROW_FIELD = Pattern.compile("(to|level|stay|speed)-\\d+");
 
   /** The number of empty rows, so that legs can be added without a script. */

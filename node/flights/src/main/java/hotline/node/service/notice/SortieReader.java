@@ -45,8 +45,13 @@ public final class SortieReader {
   /** The default rates, in ft/min, which nearly every aircraft of that speed exceeds. */
   private static final long FAST_RATE = 1_000;
 
+  private static final long FAST_DESCENT_RATE = 750;
   private static final long SLOW_RATE = 500;
   private static final double FAST_KNOTS = 200;
+
+  /** Few real descents keep a higher rate than this, in ft/min. */
+  private static final long USUAL_DESCENT_RATE_MAX = 1_000;
+
   private static final Pattern RATE =
       Pattern.compile("(?i)(\\d{1,5}(?:\\.\\d)?) ?(ft/min|fpm|m/s)");
 
@@ -79,11 +84,14 @@ public final class SortieReader {
 
   /**
    * Builds a sortie again with a stay at another place. It keeps its take-off, levels, speeds and
-   * rates. The result is empty if the terms or the terrain data do not allow the new route.
+   * rates. The result is empty if the stay is fixed, or if the terms or the terrain data do not allow the new route.
    */
   public static Optional<Sortie> withMovedStay(
       Sortie sortie, StayMove move, BandReader bands, SortieBuilder.Clauses clauses) {
-    return Typed.of(
+if (isFixed(sortie, move)) {
+ return Optional.empty();
+}
+return Typed.of(
             () -> {
               SortieText present = textOf(sortie, bands.input());
               List<Row> rows = new ArrayList<>(present.rows());
@@ -111,6 +119,11 @@ public final class SortieReader {
         .filter(built -> built.volumes().size() <= clauses.limits().volumesPerNotice());
   }
 
+  private static boolean isFixed(Sortie sortie, StayMove move) {
+    return SortieText.parse(List.of(sortie.text())).rows().subList(move.firstRow(), move.lastRow() + 1).stream()
+        .anyMatch(row -> row.find(Item.FIXED).isPresent());
+  }
+
   private record Built(Sortie sortie, boolean hasUnknownElevation) {}
 
   private VolumeParser.ParsedFlight read(SortieBuilder.Clauses clauses) {
@@ -129,7 +142,8 @@ public final class SortieReader {
         intervals
             .apply(request.start(), "for " + Math.ceilDiv(durationUs, 1_000_000) + " s")
             .startUs();
-    SortieBuilder.Options options = readOptions(DoubleStream.of(knots).max().orElse(0));
+    Sortie.Rates rates = readRates(DoubleStream.of(knots).max().orElse(0));
+    SortieBuilder.Options options = readOptions(rates);
     var builder = new SortieBuilder(bands, clauses, options, positions.getFirst(), startUs);
     List<Row> complete = new ArrayList<>();
     String level = firstLevel();
@@ -153,7 +167,7 @@ public final class SortieReader {
                   Item.SPEED,
                   given(request.speed()).orElse(Math.round(knots[0] * 100) / 100.0 + " kt")));
     }
-    Sortie sortie = builder.build(new SortieText(complete, text.options()).write());
+    Sortie sortie = builder.build(new SortieText(complete, text.options()).write()).withRates(rates);
     return new Built(sortie, builder.hasUnknownElevation());
   }
 
@@ -184,6 +198,9 @@ public final class SortieReader {
     }
     if (orbits != row.find(Item.RADIUS).isPresent()) {
       throw new BadInput("input.sortie.radius");
+    }
+    if (row.find(Item.FIXED).filter(value -> !orbits || !value.isEmpty()).isPresent()) {
+      throw new BadInput("input.sortie.fixed");
     }
     row.find(Item.TAKE_OFF)
         .ifPresent(elevation -> builder.ground(index, 0, elevationOf(elevation)));
@@ -302,16 +319,21 @@ public final class SortieReader {
     return IntStream.range(0, rows.size()).mapToLong(this::stayUs).sum();
   }
 
-  private SortieBuilder.Options readOptions(double fastestKnots) {
+  private Sortie.Rates readRates(double fastestKnots) {
+    boolean isSlow = fastestKnots < FAST_KNOTS;
+    Optional<Long> both = Optional.ofNullable(text.options().get(Item.RATE)).map(SortieReader::rateOf);
+    return new Sortie.Rates(
+        both.orElse(isSlow ? SLOW_RATE : FAST_RATE),
+        Optional.ofNullable(text.options().get(Item.DESCENT)).map(SortieReader::rateOf).or(() -> both).orElse(isSlow ? SLOW_RATE : FAST_DESCENT_RATE));
+  }
+
+  private SortieBuilder.Options readOptions(Sortie.Rates rates) {
     Map<Item, String> options = text.options();
     long marginUs = given(options.get(Item.MARGIN)).map(TypedDuration::us).orElse(0L);
     if (marginUs > MARGIN_MAX_US) {
       throw new BadInput("input.sortie.margin");
     }
-    return new SortieBuilder.Options(
-        Optional.ofNullable(options.get(Item.RATE))
-            .map(SortieReader::rateOf)
-            .orElse(fastestKnots < FAST_KNOTS ? SLOW_RATE : FAST_RATE),
+    return new SortieBuilder.Options(rates.climbFeetPerMinute(),
         given(options.get(Item.WIDTH)).map(SortieReader::distanceOf).orElse(0L),
         marginUs,
         options.containsKey(Item.ONE_BAND));
@@ -346,13 +368,18 @@ public final class SortieReader {
   /** Describes what was computed and assumed, for the officer to check. */
   static Sentence describe(Sortie sortie, boolean hasUnknownElevation) {
     List<Row> rows = SortieText.parse(List.of(sortie.text())).rows();
+    Sortie.Rates rates = sortie.rates();
     Sentence description =
         Sentence.of(
-            "sortie.read-back",
+            rates.climbFeetPerMinute() == rates.descentFeetPerMinute() ? "sortie.read-back" : "sortie.read-back.two-rates",
             Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS),
             Micros.toInstant(sortie.endUs()).truncatedTo(ChronoUnit.SECONDS),
-            sortie.assumptions().slowestFeetPerMinute(),
-            Duration.of(sortie.assumptions().timeMarginUs(), ChronoUnit.MICROS));
+            rates.climbFeetPerMinute(),
+            Duration.of(sortie.assumptions().timeMarginUs(), ChronoUnit.MICROS),
+            rates.descentFeetPerMinute());
+    if (rates.descentFeetPerMinute() > USUAL_DESCENT_RATE_MAX) {
+      description = description.followedBy(Sentence.of("sortie.fast-descent", USUAL_DESCENT_RATE_MAX));
+    }
     for (Sortie.ShortLeg each : sortie.shortLegs()) {
       description =
           description.followedBy(
@@ -362,10 +389,11 @@ public final class SortieReader {
                   rows.get(each.leg().row()).place(),
                   Math.ceilDiv(each.neededUs(), 60_000_000L)));
     }
+    
     if (!sortie.shortLegs().isEmpty()) {
-      description = description.followedBy(Sentence.of("sortie.faster-rate"));
-    }
-    return hasUnknownElevation
+ description = description.followedBy(Sentence.of("sortie.faster-rate"));
+}
+return hasUnknownElevation
         ? description.followedBy(Sentence.of("sortie.unknown-elevation"))
         : description;
   }

@@ -50,7 +50,7 @@ final class SortieViews {
             legs,
             volumes,
             staysOf(sortie),
-            sortie.assumptions().slowestFeetPerMinute(),
+            sortie.assumptions().slowestFeetPerMinute(), sortie.rates().climbFeetPerMinute(), sortie.rates().descentFeetPerMinute(),
             readBack));
   }
 

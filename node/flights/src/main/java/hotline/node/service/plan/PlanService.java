@@ -216,9 +216,9 @@ public final class PlanService implements PlanApi, Closeable {
               each.entity().hex(),
               NoticeText.shortReference(each.entity()),
               locks.level(),
-              locks.time());
-        })
-        .filter(each -> each.level() || each.time())
+              locks.time(), moveRestrictions.areStaysLocked(each.entity()));
+ })
+        .filter(each -> each.level() || each.time() || each.stays())
         .toList();
   }
 
@@ -250,6 +250,9 @@ public final class PlanService implements PlanApi, Closeable {
     try {
       moveRestrictions.setLocks(notice.entity(), locks);
       surveyFactory.store().enteredFlights().permitMoves(notice.entity());
+      if (request.stays() != null) {
+        moveRestrictions.setStaysLocked(notice.entity(), request.stays());
+      }
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
     }
@@ -259,7 +262,8 @@ public final class PlanService implements PlanApi, Closeable {
             "plan.lock.saved",
             NoticeText.shortReference(notice.entity()),
             Sentence.of(locks.level() ? "plan.lock.locked" : "plan.lock.free"),
-            Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free")));
+            Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free"))
+    .followedBy(moveRestrictions.areStaysLocked(notice.entity()) ? Sentence.of("plan.lock.stays.saved") : Sentence.EMPTY));
   }
 
   private synchronized Reply startPlanning(boolean useDoubledLimits, boolean movesStays) {

@@ -80,6 +80,7 @@ final class StayMoves {
         && !flight.isAirborne()
         && sortie.startUs() > flight.readAtUs()
         && !flight.locksForProposals().time()
+ && !node.store().moveRestrictions().areStaysLocked(flight.ref().entity())
         && LinkedFlights.among(
                 node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
             .stream()
@@ -133,19 +134,7 @@ final class StayMoves {
         .toList();
   }
 
-  private StaySearch.Restrictions restrictionsOf(MovableFlight flight) {
-    return new StaySearch.Restrictions() {
-      @Override
-      public boolean allowsRoute(StayMove stay, FlightAirspace route) {
-        return keepsToTheGround(flight, stay, route);
-      }
-
-      @Override
-      public boolean allows(Choice choice) {
-        return isPermitted(flight, choice);
-      }
-    };
-  }
+  
 
   private boolean isPermitted(MovableFlight flight, Choice choice) {
     FlownFlight after = choice.flight();
@@ -193,7 +182,7 @@ final class StayMoves {
           Planner.movesWithinLimits(problem, ref).stream()
               .filter(it -> it.feet() <= 0 || survey.terrainConstraintsOf(flight).permits(it.feet(), flight.movesFromUs()))
               .toList();
-      search.choose(flight.flown(), candidates, shifts, restrictionsOf(flight))
+      search.choose(flight.flown(), candidates, shifts, (stay, route) -> keepsToTheGround(flight, stay, route), it -> isPermitted(flight, it))
           .ifPresent(choice -> {
             List<NoticeRef> left = search.conflictsOf(choice.flight());
             List<NoticeRef> resolved =

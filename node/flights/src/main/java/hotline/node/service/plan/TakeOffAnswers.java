@@ -112,6 +112,7 @@ final class TakeOffAnswers {
     }
     List<TakeOffOption> options = new ArrayList<>();
     List<Candidate> candidates = candidatesOf(survey, check, answer);
+    boolean waitsBehind = answer.outcome() == Outcome.NO_MOVE && candidates.stream().anyMatch(each -> each.choice() == TakeOffChoice.WAIT);
     if (answer.outcome() == Outcome.NO_MOVE && survey.followers.isEmpty()) {
       addLaterTime(survey, candidates, reasons);
     }
@@ -120,11 +121,9 @@ final class TakeOffAnswers {
       if (!isAcceptedByRecord(survey, each)) {
         cautions.add(Sentence.of("take-off.caution.refused", each.words()));
       } else if (survey.followers.isEmpty() || !option.amends()) {
-        if (answer.outcome() == Outcome.NO_MOVE
-            && each.choice() == TakeOffChoice.WAIT
-            && !check.obstaclesOf(option).isEmpty()) {
+        if (waitsBehind && each.choice() == TakeOffChoice.WAIT) {
           cautions.add(Sentence.of("take-off.caution.behind", each.words()));
-        } else if (answer.outcome() != Outcome.NO_MOVE && !check.ownMeetingsOf(option).isEmpty()) {
+        } else if (!check.ownMeetingsOf(option).isEmpty()) {
           cautions.addAll(survey.describeOwnMeetings(check, option));
           cautions.addAll(survey.describeNewPlaces(option));
         }
@@ -156,8 +155,7 @@ final class TakeOffAnswers {
   private static void addLaterTime(
       TakeOffSurvey survey, List<Candidate> candidates, List<Sentence> reasons) {
     TakeOffCheck check = survey.newCheckOfNextHour();
-    check
-        .findLaterTime()
+    check.findLaterTime().or(check.toleratingOwnFlights()::findLaterTime)
         .ifPresentOrElse(
             later -> {
               reasons.add(

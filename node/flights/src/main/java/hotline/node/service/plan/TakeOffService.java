@@ -319,7 +319,7 @@ public final class TakeOffService implements Closeable {
                           shown
                               .cautions()
                               .contains(Sentence.of("take-off.caution.behind", chosen.words())))
-                      .or(() -> survey.confirmLaterTime(atUs))
+                      .or(() -> survey.confirmLaterTime(atUs).filter(wasAnnounced))
                   : check.toleratingOwnFlights().freeOption(atUs, 0).filter(wasAnnounced))
               .filter(each -> each.takeOffUs() > survey.now.takeOffUs());
     } else if (chosen.choice() == TakeOffChoice.NOW

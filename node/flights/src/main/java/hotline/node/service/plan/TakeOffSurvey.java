@@ -150,14 +150,14 @@ final class TakeOffSurvey {
    * board, this asks only about the airspace that the amendment would declare.
    */
   Optional<Departure.Option> confirmLaterTime(long takeOffUs) {
-    Departure.Option option = newCheckOfNextHour().laterOption(takeOffUs).orElse(null);
+    Departure.Option option = newCheckOfNextHour().toleratingOwnFlights().laterOption(takeOffUs).orElse(null);
     if (option == null) {
       return Optional.empty();
     }
     if (option.amends()) {
       node.newSurvey(false).addFlightRetryingOnRateLimit(retimed.fixedAt(option.airspace()));
     }
-    TakeOffCheck check = newCheckOfNextHour();
+    TakeOffCheck check = newCheckOfNextHour().toleratingOwnFlights();
     return check.laterOption(takeOffUs).filter(check::isKnown);
   }
 
