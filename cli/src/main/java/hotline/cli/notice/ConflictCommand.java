@@ -100,7 +100,8 @@ public final class ConflictCommand {
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference,
       @Option(names = "--level", description = "Lock the level.") boolean level,
-      @Option(names = "--time", description = "Lock the time.") boolean time, @Option(names = "--stays", description = "Lock the places of the stays.") boolean stays) {
+      @Option(names = "--time", description = "Lock the time.") boolean time,
+      @Option(names = "--stays", description = "Lock the places of the stays.") boolean stays) {
     if (!level && !time && !stays) {
       throw node.usageError("Give --level, --time, --stays or several of them.");
     }
@@ -108,7 +109,8 @@ public final class ConflictCommand {
         new PlanRequest.Lock(
             NoticeCommand.findNotice(line, reference).entity(),
             level ? true : null,
-            time ? true : null, stays ? true : null));
+            time ? true : null,
+            stays ? true : null));
   }
 
   @Command(
@@ -119,7 +121,8 @@ public final class ConflictCommand {
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference) {
     return node.submit(line ->
-        new PlanRequest.Lock(NoticeCommand.findNotice(line, reference).entity(), false, false, false));
+        new PlanRequest.Lock(
+            NoticeCommand.findNotice(line, reference).entity(), false, false, false));
   }
 
   @Command(

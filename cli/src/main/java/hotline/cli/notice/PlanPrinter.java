@@ -62,7 +62,10 @@ final class PlanPrinter {
     Table table = new Table("FLIGHT", "LEVEL", "TIME", "STAYS");
     for (FlightLock lock : locks) {
       table.addRow(
-          lock.reference(), lock.level() ? "locked" : "free", lock.time() ? "locked" : "free", lock.stays() ? "locked" : "free");
+          lock.reference(),
+          lock.level() ? "locked" : "free",
+          lock.time() ? "locked" : "free",
+          lock.stays() ? "locked" : "free");
     }
     output.printTable(table, "No flight is locked.");
   }

@@ -1,7 +1,5 @@
 package hotline.flight;
 
-import java.util.function.BiPredicate;
-import java.util.stream.IntStream;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.NoticeRef;
@@ -13,8 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -33,19 +33,19 @@ public final class StaySearch {
    */
   public record Choice(StayMove stay, Displacement by, FlownFlight flight) {}
 
-  
-
   /**
    * A choice that has been compared with the other parties' flights only.
    *
    * @param route the flight at its new level, and at its present time
    * @param rank the position of {@code by} among the moves, the cheapest first
    */
-  private record Candidate(StayMove stay, FlightAirspace route, Displacement by, int rank, int conflicts) {
+  private record Candidate(
+      StayMove stay, FlightAirspace route, Displacement by, int rank, int conflicts) {
     static final Comparator<Candidate> BEST_FIRST =
         Comparator.comparingInt(Candidate::conflicts)
             .thenComparingInt(Candidate::rank)
-            .thenComparing(it -> 4 * it.stay.entered().distanceMm(it.stay.to()) > 3 * StayMove.DISTANCE_MAX_MM)
+            .thenComparing(
+                it -> 4 * it.stay.entered().distanceMm(it.stay.to()) > 3 * StayMove.DISTANCE_MAX_MM)
             .thenComparingLong(it -> GridBlocks.spanOf(it.route.declared()).endUs());
   }
 
@@ -54,6 +54,7 @@ public final class StaySearch {
 
   /** These bound the number of candidates that are checked in full, for each flight. */
   private static final int TIMES_PER_ROUTE_MAX = 4;
+
   private static final int CHECKED_MAX = 150;
 
   private final KnownTraffic traffic;
@@ -84,7 +85,12 @@ public final class StaySearch {
    * @param allowsRoute whether the ground allows a route at its levels, whatever its time
    * @param isPermitted the caller's other restrictions, which are asked about the best choices only
    */
-  public Optional<Choice> choose(FlownFlight present, Map<StayMove, FlightAirspace> rebuilt, List<Displacement> moves, BiPredicate<StayMove, FlightAirspace> allowsRoute, Predicate<Choice> isPermitted) {
+  public Optional<Choice> choose(
+      FlownFlight present,
+      Map<StayMove, FlightAirspace> rebuilt,
+      List<Displacement> moves,
+      BiPredicate<StayMove, FlightAirspace> allowsRoute,
+      Predicate<Choice> isPermitted) {
     List<NoticeRef> before = conflictsOf(present);
     int conflictsMax = conflictsOf(planned.getOrDefault(present.ref(), present)).size() - 1;
     long spreadUs = GAP_US + moves.stream().mapToLong(each -> Math.abs(each.us())).max().orElse(0);
@@ -94,13 +100,21 @@ public final class StaySearch {
     for (long feet : moves.stream().mapToLong(Displacement::feet).distinct().toArray()) {
       List<Candidate> candidates = new ArrayList<>();
       for (var each : rebuilt.entrySet()) {
-        FlightAirspace route = conflictsMax < 0 ? null : each.getValue().moved(new Displacement(feet, 0)).orElse(null);
+        FlightAirspace route =
+            conflictsMax < 0 ? null : each.getValue().moved(new Displacement(feet, 0)).orElse(null);
         if (route != null && allowsRoute.test(each.getKey(), route)) {
-          var comparison = traffic.compare(present.with(route), spreadUs, Finding::isDeclaredConflict);
+          var comparison =
+              traffic.compare(present.with(route), spreadUs, Finding::isDeclaredConflict);
           int max = conflictsMax;
           IntStream.range(0, moves.size())
               .filter(rank -> moves.get(rank).feet() == feet)
-              .mapToObj(rank -> new Candidate(each.getKey(), route, moves.get(rank), rank, countConflicts(comparison, moves.get(rank).us(), before)))
+              .mapToObj(rank ->
+                  new Candidate(
+                      each.getKey(),
+                      route,
+                      moves.get(rank),
+                      rank,
+                      countConflicts(comparison, moves.get(rank).us(), before)))
               .filter(it -> it.conflicts <= max)
               .sorted(Candidate.BEST_FIRST)
               .limit(TIMES_PER_ROUTE_MAX)
@@ -124,7 +138,8 @@ public final class StaySearch {
   }
 
   /** Counts the conflicts after a change of time. One that is new rules the change out. */
-  private static int countConflicts(KnownTraffic.Comparison comparison, long us, List<NoticeRef> before) {
+  private static int countConflicts(
+      KnownTraffic.Comparison comparison, long us, List<NoticeRef> before) {
     List<NoticeRef> after =
         (us == 0 ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
             .flatMap(each -> comparison.findingsAfter(each).stream())
@@ -135,9 +150,12 @@ public final class StaySearch {
   }
 
   private Optional<Choice> confirm(FlownFlight present, Candidate candidate) {
-    return candidate.route.moved(new Displacement(0, candidate.by.us()))
+    return candidate
+        .route
+        .moved(new Displacement(0, candidate.by.us()))
         .map(present::with)
-        .filter(after -> findOwnObstacle(present, after).isEmpty() && findObstacle(present, after).isEmpty())
+        .filter(after ->
+            findOwnObstacle(present, after).isEmpty() && findObstacle(present, after).isEmpty())
         .map(after -> new Choice(candidate.stay, candidate.by, after));
   }
 

@@ -175,7 +175,11 @@ public final class TakeOffCheck {
   public Optional<Option> findLaterTime() {
     var flight =
         knowledge.flight.with(FlightAirspace.exact(now.airspace().flown()), Timing.DECLARED);
-    var comparison = knowledge.traffic.compare(flight, FlightDelay.DELAY_MAX_US, each -> each.kind().isObstacle() && !(toleratesOwn && each.kind() == Kind.OWN_FLIGHT));
+    var comparison =
+        knowledge.traffic.compare(
+            flight,
+            FlightDelay.DELAY_MAX_US,
+            each -> each.kind().isObstacle() && !(toleratesOwn && each.kind() == Kind.OWN_FLIGHT));
     return LongStream.iterate(
             firstWaitUs(),
             us -> us <= now.takeOffUs() + FlightDelay.DELAY_MAX_US,

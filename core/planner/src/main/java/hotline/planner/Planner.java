@@ -1,12 +1,12 @@
 package hotline.planner;
 
-import java.util.Comparator;
-import java.util.stream.IntStream;
 import hotline.planner.EjectionChainSearch.Effort;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /**
  * Plans the moves of one party's flights against the known volumes of the other parties.
@@ -122,7 +122,9 @@ public final class Planner {
    */
   public static <K> List<Displacement> movesWithinLimits(PlanningProblem<K> problem, K flight) {
     OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
-    var rules = new MoveRules(own, OwnGeometry.of(own, problem.minima()), problem.limits(), problem.nowUs());
+    var rules =
+        new MoveRules(
+            own, OwnGeometry.of(own, problem.minima()), problem.limits(), problem.nowUs());
     MoveGrid grid = MoveGrid.of(problem.limits(), own.offset());
     return IntStream.range(0, grid.cellCount())
         .mapToObj(grid::displacementOf)

@@ -1,11 +1,11 @@
 package hotline.bench.planning;
 
-import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.Footprint;
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.TypedPosition;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
 import hotline.flight.SortieBuilder.Level;
@@ -41,9 +41,14 @@ final class DrawnSorties {
       };
 
   static final BandReader BANDS =
-      new BandReader(new InputReader(DAY_START_US - 3_600_000_000L, List.of(), TermsDefaults.SEPARATION.datumMarginFt()), FLAT_LAND, 200);
+      new BandReader(
+          new InputReader(
+              DAY_START_US - 3_600_000_000L, List.of(), TermsDefaults.SEPARATION.datumMarginFt()),
+          FLAT_LAND,
+          200);
   static final SortieBuilder.Clauses CLAUSES =
-      new SortieBuilder.Clauses(TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS);
+      new SortieBuilder.Clauses(
+          TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS);
 
   private static final long NM = 1_852_000;
   private static final long MINUTE_US = 60_000_000;
@@ -80,7 +85,14 @@ final class DrawnSorties {
     // A plan that moves the stay rebuilds the sortie from its text.
     String text =
         "%1$s [take off, %3$d kt] to %2$s [%4$s] to %2$s [%5$s, stay %6$d min, 10 NM] to %1$s [%7$s, land]"
-            .formatted(TypedPosition.write(base), TypedPosition.write(orbit), (long) knots, out.floor(), stay.floor(), stayMinutes, back.floor());
+            .formatted(
+                TypedPosition.write(base),
+                TypedPosition.write(orbit),
+                (long) knots,
+                out.floor(),
+                stay.floor(),
+                stayMinutes,
+                back.floor());
     return new SortieBuilder(BANDS, CLAUSES, options, base, takeOffUs)
         .ground(0, 0, null)
         .flyTo(1, orbit, out, knots)

@@ -1,28 +1,23 @@
 package hotline.bench.planning;
 
-import hotline.flight.Timing;
-import hotline.flight.Sortie;
-import hotline.planner.Resolution;
-import hotline.node.service.notice.SortieReader;
-import hotline.flight.StayMove;
-import java.util.Optional;
-import hotline.flight.StaySearch;
-import java.util.LinkedHashMap;
-import hotline.flight.KnownTraffic;
 import hotline.airspace.AgreedMinima;
-import java.util.Objects;
-import hotline.flight.FlownFlight;
-import java.util.Collection;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownFlight;
 import hotline.flight.FlownRoute;
+import hotline.flight.KnownTraffic;
 import hotline.flight.PlannerFlights;
+import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
+import hotline.flight.StayMove;
+import hotline.flight.StaySearch;
+import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.service.guidance.TerrainConstraints;
+import hotline.node.service.notice.SortieReader;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
@@ -31,12 +26,17 @@ import hotline.planner.OtherFlight;
 import hotline.planner.OwnFlight;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
+import hotline.planner.Resolution;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -46,11 +46,11 @@ import java.util.stream.Stream;
 /**
  * Counts the conflicts between two parties' {@linkplain DrawnSorties sorties}, when they are exact,
  * broad, and broad with one band. The parties then plan the exact sorties in turn, twice each
- * within the default limits, and twice each searching twice as far and moving stays. Each sees only the other's
- * current plans.
+ * within the default limits, and twice each searching twice as far and moving stays. Each sees only
+ * the other's current plans.
  *
- * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default rates of climb
- * and descent. It uses the days with the seeds 1 to 6.
+ * <p>Usage: {@code SortieRounds [FEET-PER-MINUTE]}. The argument replaces the default rates of
+ * climb and descent. It uses the days with the seeds 1 to 6.
  */
 public final class SortieRounds {
   private static final int DAYS = 6;
@@ -68,7 +68,10 @@ public final class SortieRounds {
   private SortieRounds() {}
 
   public static void main(String[] args) {
-    Sortie.Rates rate = args.length == 0 ? DEFAULT_RATES : new Sortie.Rates(Long.parseLong(args[0]), Long.parseLong(args[0]));
+    Sortie.Rates rate =
+        args.length == 0
+            ? DEFAULT_RATES
+            : new Sortie.Rates(Long.parseLong(args[0]), Long.parseLong(args[0]));
     System.out.printf(
         "%4s %8s %6s %9s %6s %6s %11s%n",
         "seed", "sorties", "broad", "one band", "exact", "left", "twice as far");
@@ -90,8 +93,10 @@ public final class SortieRounds {
 
   /** Lets the parties move their flights in turn, and returns the number of conflicts left. */
   private static int plan(
-      List<List<FlightAirspace>> parties, Map<NoticeRef, Displacement> offsets, boolean isSecondSearch) {
- MoveLimits limits = isSecondSearch ? LIMITS.withDoubledLimits() : LIMITS;
+      List<List<FlightAirspace>> parties,
+      Map<NoticeRef, Displacement> offsets,
+      boolean isSecondSearch) {
+    MoveLimits limits = isSecondSearch ? LIMITS.withDoubledLimits() : LIMITS;
     for (int turn = 0; turn < PLANS && countConflicts(parties) > 0; turn++) {
       int party = turn % 2;
       List<FlightAirspace> flights = parties.get(party);
@@ -127,14 +132,26 @@ public final class SortieRounds {
       Map<NoticeRef, FlownFlight> present = new LinkedHashMap<>();
       for (FlightAirspace each : flights) {
         NoticeRef ref = refOf(party, present.size());
-        present.put(ref, new FlownFlight(ref, each, Timing.DECLARED, FlownFlight.Company.NONE, MINIMA));
+        present.put(
+            ref, new FlownFlight(ref, each, Timing.DECLARED, FlownFlight.Company.NONE, MINIMA));
       }
       Map<NoticeRef, FlownFlight> planned = new LinkedHashMap<>();
-      present.forEach((ref, each) -> planned.put(ref, each.with(each.airspace().moved(moves.getOrDefault(ref, Displacement.NONE)).orElseThrow())));
-      var search = new StaySearch(trafficOf(present.values(), noticesOf(parties, 1 - party)), planned);
+      present.forEach((ref, each) ->
+          planned.put(
+              ref,
+              each.with(
+                  each.airspace()
+                      .moved(moves.getOrDefault(ref, Displacement.NONE))
+                      .orElseThrow())));
+      var search =
+          new StaySearch(trafficOf(present.values(), noticesOf(parties, 1 - party)), planned);
       if (isSecondSearch) {
-        resolution.remaining().stream().map(Resolution.RemainingConflict::flight).distinct()
-            .forEach(ref -> moveStay(search, Objects.requireNonNull(present.get(ref)), problem).ifPresent(it -> moves.put(ref, it.by())));
+        resolution.remaining().stream()
+            .map(Resolution.RemainingConflict::flight)
+            .distinct()
+            .forEach(ref ->
+                moveStay(search, Objects.requireNonNull(present.get(ref)), problem)
+                    .ifPresent(it -> moves.put(ref, it.by())));
       }
       flights.clear();
       search.planned().values().forEach(each -> flights.add(each.airspace()));
@@ -145,20 +162,31 @@ public final class SortieRounds {
 
   private static KnownTraffic trafficOf(Collection<FlownFlight> own, List<NoticeVolumes> others) {
     List<KnownTraffic.Entry> entries = new ArrayList<>();
-    own.forEach(each -> entries.add(new KnownTraffic.OwnFlight(KnownTraffic.Source.of("own", each.ref()), each)));
-    others.forEach(each -> entries.add(new KnownTraffic.OtherFlight(KnownTraffic.Source.of("other", each.notice()), each.volumes(), Timing.DECLARED)));
+    own.forEach(each ->
+        entries.add(new KnownTraffic.OwnFlight(KnownTraffic.Source.of("own", each.ref()), each)));
+    others.forEach(each ->
+        entries.add(
+            new KnownTraffic.OtherFlight(
+                KnownTraffic.Source.of("other", each.notice()), each.volumes(), Timing.DECLARED)));
     return new KnownTraffic("own", entries, MINIMA, TermsDefaults.GRANULARITY, 0);
   }
 
-  private static Optional<StaySearch.Choice> moveStay(StaySearch search, FlownFlight flight, PlanningProblem<NoticeRef> problem) {
+  private static Optional<StaySearch.Choice> moveStay(
+      StaySearch search, FlownFlight flight, PlanningProblem<NoticeRef> problem) {
     Sortie sortie = Objects.requireNonNull(flight.airspace().flown().sortie());
     Map<StayMove, FlightAirspace> rebuilt = new LinkedHashMap<>();
     for (StayMove move : StayMove.candidatesOf(sortie)) {
       SortieReader.withMovedStay(sortie, move, DrawnSorties.BANDS, DrawnSorties.CLAUSES)
           .ifPresent(each -> rebuilt.put(move, FlightAirspace.exact(FlownRoute.of(each))));
     }
-    return search.choose(flight, rebuilt, Planner.movesWithinLimits(problem, flight.ref()),
-        (move, route) -> move.clearsTerrain(route.flown(), DrawnSorties.FLAT_LAND, TermsDefaults.SEPARATION.datumMarginFt()), _ -> true);
+    return search.choose(
+        flight,
+        rebuilt,
+        Planner.movesWithinLimits(problem, flight.ref()),
+        (move, route) ->
+            move.clearsTerrain(
+                route.flown(), DrawnSorties.FLAT_LAND, TermsDefaults.SEPARATION.datumMarginFt()),
+        _ -> true);
   }
 
   /** Returns the flights of both parties. */
@@ -166,7 +194,10 @@ public final class SortieRounds {
       long seed, Sortie.Rates rate, boolean hasOneBand, Function<FlownRoute, FlightAirspace> form) {
     return Stream.of(0, 1)
         .<List<FlightAirspace>>map(party ->
-            DrawnSorties.draw(seed, party, new SortieBuilder.Options(rate.climbFeetPerMinute(), 0, 0, hasOneBand))
+            DrawnSorties.draw(
+                    seed,
+                    party,
+                    new SortieBuilder.Options(rate.climbFeetPerMinute(), 0, 0, hasOneBand))
                 .stream()
                 .map(each -> FlownRoute.of(each.withRates(rate)))
                 .map(form)

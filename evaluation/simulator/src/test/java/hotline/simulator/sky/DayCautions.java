@@ -146,7 +146,7 @@ final class DayCautions {
     return messages.stream()
         .filter(each -> each.kind == kind)
         .filter(each -> kind != MessageKind.WARNING || day.nowS() - each.sentS < warningAgeS)
-        .anyMatch(each -> each.place == null || flight.entry.route().distanceNm(each.place) <= nm);
+        .anyMatch(each -> each.place == null || flight.route.distanceNm(each.place) <= nm);
   }
 
   /**

@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class DayFlight {
   final DaySchedule.Entry entry;
 
+  /** The route that the pilot has been told. A plan can move its orbit. */
+  DayRoute route;
+
   /** The take-off time of the flight's present version. */
   int declaredS;
 
@@ -40,6 +43,7 @@ final class DayFlight {
 
   DayFlight(DaySchedule.Entry entry) {
     this.entry = entry;
+    route = entry.route();
     declaredS = entry.takeOffS();
     plannedS = entry.takeOffS();
     lateS = entry.lateS();
@@ -108,7 +112,7 @@ final class DayFlight {
 
   /** Returns the track that the aircraft would fly if it left at the given time. */
   Track trackFrom(int takeOffS) {
-    return entry.pilot().fly(entry.route(), plannedS, takeOffS, clearances);
+    return entry.pilot().fly(route, plannedS, takeOffS, clearances);
   }
 
   /** Returns the track that follows if nothing more is pressed, or null if there is none. */
@@ -128,11 +132,22 @@ final class DayFlight {
     if (flown == null) {
       plannedS = takeOffS;
       clearances.clear();
+      followOrbit(entered);
     }
     declaredS = takeOffS;
     clearances.add(new Clearance(nowS, levelsOf(entered)));
     if (flown != null) {
       flown = trackFrom(flown.takeOffS);
+    }
+  }
+
+  /** Takes the place of the orbit from the screen. The orbit follows the first leg. */
+  private void followOrbit(EnteredFlight entered) {
+    if (route.legs().size() > 1 && route.legs().get(1).kind() == DayRoute.Kind.ORBIT) {
+      List<Long> latLng = entered.routeLatLng();
+      route =
+          route.withOrbitMoved(
+              route.legs().get(1).to(), new DayPlace(latLng.get(2) / 1e9, latLng.get(3) / 1e9));
     }
   }
 
@@ -144,7 +159,7 @@ final class DayFlight {
     Iterator<EnteredSortie.Leg> airborne =
         sortie.legs().stream().filter(EnteredSortie.Leg::isAirborne).iterator();
     List<Level> levels = new ArrayList<>();
-    for (DayRoute.Leg leg : entry.route().legs()) {
+    for (DayRoute.Leg leg : route.legs()) {
       levels.add(
           leg.kind() == DayRoute.Kind.STOP
               ? levels.getLast()

@@ -40,7 +40,7 @@ final class DayMoves {
   }
 
   Optional<DayPress> declare(DayFlight flight) {
-    var route = flight.entry.route().entered(flight.levels(), day.instantOf(flight.plannedS));
+    var route = flight.route.entered(flight.levels(), day.instantOf(flight.plannedS));
     List<String> members =
         day.flights.stream()
             .filter(each -> flight.label().equals(each.entry.leader()))
@@ -62,7 +62,7 @@ final class DayMoves {
         flight.levels().getFirst().floorFt() < 10_000 ? 0 : 1_000 * day.random.nextInt(-1, 2);
     List<Level> levels = flight.levels().stream().map(each -> each.raised(feet)).toList();
     int takeOffS = Math.max(day.nowS() + 30, flight.plannedS) + 60 * day.random.nextInt(3);
-    var route = flight.entry.route().entered(levels, day.instantOf(takeOffS));
+    var route = flight.route.entered(levels, day.instantOf(takeOffS));
     return Optional.of(enter("Amend", flight, amendment(flight, route)));
   }
 
@@ -74,7 +74,7 @@ final class DayMoves {
     }
     EnteredFlight entered =
         api().notices().enteredFlight(flight.id(), flight.notice().version()).orElseThrow();
-    var route = flight.entry.route().entered(flight.levels(), entered.start());
+    var route = flight.route.entered(flight.levels(), entered.start());
     return Optional.of(DayPress.of("Amend in flight: unchanged", flight, amendment(flight, route)));
   }
 
@@ -156,12 +156,16 @@ final class DayMoves {
 
   /** Plans moves for all conflicts, and applies those that can be flown. */
   Optional<DayPress> applyPlan() {
-    if (!api().submit(new PlanRequest.Resolve(day.random.nextInt(4) == 0)).done()) {
+    if (!api()
+        .submit(new PlanRequest.Resolve(day.random.nextInt(4) == 0, /* moveStays= */ true))
+        .done()) {
       return Optional.empty();
     }
     PlanViews.Plan plan = awaitPlan();
     List<PlanViews.PlannedMove> moves =
         plan.moves().stream()
+            .filter(each ->
+                each.stay() == null || !day.named(List.of(each.entity())).getFirst().hasLeft())
             .filter(each ->
                 canFly(
                     day.named(List.of(each.entity())).getFirst(),
@@ -173,13 +177,13 @@ final class DayMoves {
     List<String> ids = moves.stream().map(PlanViews.PlannedMove::entity).toList();
     Set<DayFlight> named = markedWith(day.named(ids));
     plan.remaining().forEach(each -> named.addAll(day.named(List.of(each.otherReference()))));
-    List<String> words =
-        moves.stream()
-            .map(each ->
-                each.label() + " " + PlanViews.describeMove(each.verticalFeet(), each.seconds()))
-            .toList();
+    List<String> words = moves.stream().map(each -> each.label() + " " + each.describe()).toList();
+    String button =
+        moves.stream().anyMatch(each -> each.stay() != null)
+            ? "Plan with a moved stay: "
+            : "Plan: ";
     return Optional.of(
-        DayPress.of("Plan: " + words, day.named(ids), new PlanRequest.Apply(plan.id(), ids))
+        DayPress.of(button + words, day.named(ids), new PlanRequest.Apply(plan.id(), ids))
             .clearExceptOf(named));
   }
 

@@ -85,6 +85,20 @@ record DayRoute(boolean isSortie, int knots, int feetPerMinute, List<Leg> legs) 
     return new DayRoute(isSortie, knots, feetPerMinute, List.copyOf(longer));
   }
 
+  /** Returns this route with an orbit at another place. */
+  DayRoute withOrbitMoved(DayPlace from, DayPlace to) {
+    DayRoute moved = of(isSortie, knots, feetPerMinute);
+    for (Leg leg : legs) {
+      DayPlace start = leg.from.distanceNm(from) < 0.01 ? to : leg.from;
+      DayPlace end = leg.to.distanceNm(from) < 0.01 ? to : leg.to;
+      moved =
+          leg.kind == Kind.ORBIT || leg.kind == Kind.STOP
+              ? moved.with(leg.kind, start, end, leg.endS - leg.startS)
+              : moved.first(leg.kind, start, end);
+    }
+    return moved;
+  }
+
   double durationS() {
     return legs.isEmpty() ? 0 : legs.getLast().endS;
   }

@@ -234,7 +234,7 @@ final class FlownDay implements AutoCloseable {
           List.of(flight),
           "is declared for " + clock(flight.declaredS) + " at " + flight.levels());
       double durationS = Duration.between(entered.start(), entered.end()).toMillis() / 1e3;
-      if (Math.abs(durationS - flight.entry.route().durationS()) > 2) {
+      if (Math.abs(durationS - flight.route.durationS()) > 2) {
         throw new IllegalStateException(flight + " does not fly the declared " + durationS + " s");
       }
     }

@@ -68,7 +68,9 @@ public enum FlightData {
       List.of(MoveRestrictionStore.CREATE_STAY_TABLE_SQL),
       Lifetime.PERMANENT,
       Transfer.copied(
-          (store, flight) -> Optional.of("locked").filter(_ -> store.moveRestrictions().areStaysLocked(flight.entity())),
+          (store, flight) ->
+              Optional.of("locked")
+                  .filter(_ -> store.moveRestrictions().areStaysLocked(flight.entity())),
           (store, flight, _) -> store.moveRestrictions().setStaysLocked(flight.entity(), true))),
 
   /** Whether the flight is a published reservation, and whether the planner may move it. */

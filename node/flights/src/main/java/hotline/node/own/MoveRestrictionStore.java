@@ -13,8 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the restrictions on moving this party's flights to another level or time: whether a
- * flight's level, its time or the places of its stays are locked, and how far the flight has already been moved. This class is
- * thread-safe.
+ * flight's level, its time or the places of its stays are locked, and how far the flight has
+ * already been moved. This class is thread-safe.
  */
 public final class MoveRestrictionStore {
   static final String CREATE_TABLE_SQL =
@@ -40,7 +40,11 @@ public final class MoveRestrictionStore {
 
   MoveRestrictionStore(NodeDatabase database) throws IOException {
     this.database = database;
-    stayLocks = new FlightRowCache<>(database, "SELECT entity, locked FROM stay_lock WHERE locked", row -> row.getBoolean(2));
+    stayLocks =
+        new FlightRowCache<>(
+            database,
+            "SELECT entity, locked FROM stay_lock WHERE locked",
+            row -> row.getBoolean(2));
     locksByNotice =
         new FlightRowCache<>(
             database,
@@ -74,7 +78,9 @@ public final class MoveRestrictionStore {
 
   /** Locks or unlocks the places of a flight's stays. The change is durable on return. */
   public synchronized void setStaysLocked(EntityId entity, boolean locked) throws IOException {
-    int _ = database.executeUpdate("INSERT OR REPLACE INTO stay_lock VALUES (?, ?)", entity.bytes(), locked ? 1L : 0L);
+    int _ =
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO stay_lock VALUES (?, ?)", entity.bytes(), locked ? 1L : 0L);
     stayLocks.put(entity, locked);
   }
 

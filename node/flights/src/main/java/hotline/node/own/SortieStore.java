@@ -1,6 +1,5 @@
 package hotline.node.own;
 
-import java.util.regex.Pattern;
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
@@ -12,6 +11,7 @@ import hotline.record.merkle.Merkle;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;

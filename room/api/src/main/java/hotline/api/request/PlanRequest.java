@@ -69,7 +69,12 @@ public sealed interface PlanRequest extends Request {
       path = "/notices/{entity}/lock",
       summary = "Lock or unlock the level and the time of one of this party's notices",
       right = Right.SPEAK)
-  record Lock(String entity, @Nullable Boolean level, @Nullable Boolean time, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean stays) implements PlanRequest {
+  record Lock(
+      String entity,
+      @Nullable Boolean level,
+      @Nullable Boolean time,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean stays)
+      implements PlanRequest {
     /** Creates a request that leaves the lock of the stays as it is. */
     public Lock(String entity, @Nullable Boolean level, @Nullable Boolean time) {
       this(entity, level, time, null);

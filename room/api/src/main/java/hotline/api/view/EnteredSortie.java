@@ -21,7 +21,9 @@ public record EnteredSortie(
     List<Leg> legs,
     List<Span> volumes,
     List<FlightViews.Volume> stays,
-    long slowestFeetPerMinute, long climbFeetPerMinute, long descentFeetPerMinute,
+    long slowestFeetPerMinute,
+    long climbFeetPerMinute,
+    long descentFeetPerMinute,
     Sentence readBack) {
   /** What the aircraft does in a leg. */
   public enum Kind {

@@ -201,10 +201,11 @@ public final class PlanViews {
       Instant start) {}
 
   /**
-   * Whether the level, the time and the stays of one of this party's flights are locked, so that the planner
-   * may not change them.
+   * Whether the level, the time and the stays of one of this party's flights are locked, so that
+   * the planner may not change them.
    */
-  public record FlightLock(String entity, String reference, boolean level, boolean time, boolean stays) {}
+  public record FlightLock(
+      String entity, String reference, boolean level, boolean time, boolean stays) {}
 
   /** Describes a move in words, such as "1,000 ft up and 2 min later". */
   public static Sentence describeMove(long feet, long seconds) {

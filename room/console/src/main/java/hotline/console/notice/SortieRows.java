@@ -33,7 +33,8 @@ public record SortieRows(Map<String, List<String>> fields) {
       List.of("rate", "descent", "width", "margin", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
 
   private static final Map<String, Item> OPTIONS =
-      Map.of("rate", Item.RATE, "descent", Item.DESCENT, "width", Item.WIDTH, "margin", Item.MARGIN);
+      Map.of(
+          "rate", Item.RATE, "descent", Item.DESCENT, "width", Item.WIDTH, "margin", Item.MARGIN);
   private static final Pattern ROW_FIELD = Pattern.compile("(to|level|stay|speed)-\\d+");
 
   /** The number of empty rows, so that legs can be added without a script. */

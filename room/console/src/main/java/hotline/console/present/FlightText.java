@@ -106,7 +106,7 @@ public final class FlightText {
     long seconds = move.applied() ? 0 : move.seconds();
     long addedSeconds = move.applied() || move.stay() == null ? 0 : move.stay().addedSeconds();
     return findUnchanged(page, move)
-        .map(notice -> ofVolumes(page, notice))
+        .map(notice -> of(page, notice))
         .map(flight ->
             Format.periodHtml(
                 flight.start().plusSeconds(seconds),

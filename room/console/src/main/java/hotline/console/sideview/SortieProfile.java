@@ -53,7 +53,13 @@ public final class SortieProfile {
       double to = middleOf(leg.span());
       Duration change =
           Duration.ofSeconds(
-              Math.round(60 * Math.abs(to - from) / (double) (to > from ? sortie.climbFeetPerMinute() : sortie.descentFeetPerMinute())));
+              Math.round(
+                  60
+                      * Math.abs(to - from)
+                      / (double)
+                          (to > from
+                              ? sortie.climbFeetPerMinute()
+                              : sortie.descentFeetPerMinute())));
       Instant start = leg.span().start();
       // The aircraft arrives at the level of a landing, and at that of a stay after a transit.
       boolean arrives =

@@ -84,14 +84,15 @@ public final class SortieReader {
 
   /**
    * Builds a sortie again with a stay at another place. It keeps its take-off, levels, speeds and
-   * rates. The result is empty if the stay is fixed, or if the terms or the terrain data do not allow the new route.
+   * rates. The result is empty if the stay is fixed, or if the terms or the terrain data do not
+   * allow the new route.
    */
   public static Optional<Sortie> withMovedStay(
       Sortie sortie, StayMove move, BandReader bands, SortieBuilder.Clauses clauses) {
-if (isFixed(sortie, move)) {
- return Optional.empty();
-}
-return Typed.of(
+    if (isFixed(sortie, move)) {
+      return Optional.empty();
+    }
+    return Typed.of(
             () -> {
               SortieText present = textOf(sortie, bands.input());
               List<Row> rows = new ArrayList<>(present.rows());
@@ -120,7 +121,10 @@ return Typed.of(
   }
 
   private static boolean isFixed(Sortie sortie, StayMove move) {
-    return SortieText.parse(List.of(sortie.text())).rows().subList(move.firstRow(), move.lastRow() + 1).stream()
+    return SortieText.parse(List.of(sortie.text()))
+        .rows()
+        .subList(move.firstRow(), move.lastRow() + 1)
+        .stream()
         .anyMatch(row -> row.find(Item.FIXED).isPresent());
   }
 
@@ -167,7 +171,8 @@ return Typed.of(
                   Item.SPEED,
                   given(request.speed()).orElse(Math.round(knots[0] * 100) / 100.0 + " kt")));
     }
-    Sortie sortie = builder.build(new SortieText(complete, text.options()).write()).withRates(rates);
+    Sortie sortie =
+        builder.build(new SortieText(complete, text.options()).write()).withRates(rates);
     return new Built(sortie, builder.hasUnknownElevation());
   }
 
@@ -321,10 +326,14 @@ return Typed.of(
 
   private Sortie.Rates readRates(double fastestKnots) {
     boolean isSlow = fastestKnots < FAST_KNOTS;
-    Optional<Long> both = Optional.ofNullable(text.options().get(Item.RATE)).map(SortieReader::rateOf);
+    Optional<Long> both =
+        Optional.ofNullable(text.options().get(Item.RATE)).map(SortieReader::rateOf);
     return new Sortie.Rates(
         both.orElse(isSlow ? SLOW_RATE : FAST_RATE),
-        Optional.ofNullable(text.options().get(Item.DESCENT)).map(SortieReader::rateOf).or(() -> both).orElse(isSlow ? SLOW_RATE : FAST_DESCENT_RATE));
+        Optional.ofNullable(text.options().get(Item.DESCENT))
+            .map(SortieReader::rateOf)
+            .or(() -> both)
+            .orElse(isSlow ? SLOW_RATE : FAST_DESCENT_RATE));
   }
 
   private SortieBuilder.Options readOptions(Sortie.Rates rates) {
@@ -333,7 +342,8 @@ return Typed.of(
     if (marginUs > MARGIN_MAX_US) {
       throw new BadInput("input.sortie.margin");
     }
-    return new SortieBuilder.Options(rates.climbFeetPerMinute(),
+    return new SortieBuilder.Options(
+        rates.climbFeetPerMinute(),
         given(options.get(Item.WIDTH)).map(SortieReader::distanceOf).orElse(0L),
         marginUs,
         options.containsKey(Item.ONE_BAND));
@@ -371,14 +381,17 @@ return Typed.of(
     Sortie.Rates rates = sortie.rates();
     Sentence description =
         Sentence.of(
-            rates.climbFeetPerMinute() == rates.descentFeetPerMinute() ? "sortie.read-back" : "sortie.read-back.two-rates",
+            rates.climbFeetPerMinute() == rates.descentFeetPerMinute()
+                ? "sortie.read-back"
+                : "sortie.read-back.two-rates",
             Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS),
             Micros.toInstant(sortie.endUs()).truncatedTo(ChronoUnit.SECONDS),
             rates.climbFeetPerMinute(),
             Duration.of(sortie.assumptions().timeMarginUs(), ChronoUnit.MICROS),
             rates.descentFeetPerMinute());
     if (rates.descentFeetPerMinute() > USUAL_DESCENT_RATE_MAX) {
-      description = description.followedBy(Sentence.of("sortie.fast-descent", USUAL_DESCENT_RATE_MAX));
+      description =
+          description.followedBy(Sentence.of("sortie.fast-descent", USUAL_DESCENT_RATE_MAX));
     }
     for (Sortie.ShortLeg each : sortie.shortLegs()) {
       description =
@@ -389,11 +402,11 @@ return Typed.of(
                   rows.get(each.leg().row()).place(),
                   Math.ceilDiv(each.neededUs(), 60_000_000L)));
     }
-    
+
     if (!sortie.shortLegs().isEmpty()) {
- description = description.followedBy(Sentence.of("sortie.faster-rate"));
-}
-return hasUnknownElevation
+      description = description.followedBy(Sentence.of("sortie.faster-rate"));
+    }
+    return hasUnknownElevation
         ? description.followedBy(Sentence.of("sortie.unknown-elevation"))
         : description;
   }

@@ -50,7 +50,9 @@ final class SortieViews {
             legs,
             volumes,
             staysOf(sortie),
-            sortie.assumptions().slowestFeetPerMinute(), sortie.rates().climbFeetPerMinute(), sortie.rates().descentFeetPerMinute(),
+            sortie.assumptions().slowestFeetPerMinute(),
+            sortie.rates().climbFeetPerMinute(),
+            sortie.rates().descentFeetPerMinute(),
             readBack));
   }
 

@@ -195,7 +195,9 @@ final class PlanSearch implements PlanTask {
           PlanState.FAILED, e.reply().sentence(), surveyedFlightCount, surveyedFlightCount);
     }
     StayMoves.Result result =
-        stays == null ? new StayMoves.Result(resolution, Map.of()) : stays.improve(problem, resolution);
+        stays == null
+            ? new StayMoves.Result(resolution, Map.of())
+            : stays.improve(problem, resolution);
     proposal =
         ProposedPlan.of(
             result, survey, openConflicts, surveyFailureByFlight, surveyFactory, enteredFlights);

@@ -216,8 +216,9 @@ public final class PlanService implements PlanApi, Closeable {
               each.entity().hex(),
               NoticeText.shortReference(each.entity()),
               locks.level(),
-              locks.time(), moveRestrictions.areStaysLocked(each.entity()));
- })
+              locks.time(),
+              moveRestrictions.areStaysLocked(each.entity()));
+        })
         .filter(each -> each.level() || each.time() || each.stays())
         .toList();
   }
@@ -259,11 +260,14 @@ public final class PlanService implements PlanApi, Closeable {
     changeCounter.increment();
     return Reply.ok(
         Sentence.of(
-            "plan.lock.saved",
-            NoticeText.shortReference(notice.entity()),
-            Sentence.of(locks.level() ? "plan.lock.locked" : "plan.lock.free"),
-            Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free"))
-    .followedBy(moveRestrictions.areStaysLocked(notice.entity()) ? Sentence.of("plan.lock.stays.saved") : Sentence.EMPTY));
+                "plan.lock.saved",
+                NoticeText.shortReference(notice.entity()),
+                Sentence.of(locks.level() ? "plan.lock.locked" : "plan.lock.free"),
+                Sentence.of(locks.time() ? "plan.lock.locked" : "plan.lock.free"))
+            .followedBy(
+                moveRestrictions.areStaysLocked(notice.entity())
+                    ? Sentence.of("plan.lock.stays.saved")
+                    : Sentence.EMPTY));
   }
 
   private synchronized Reply startPlanning(boolean useDoubledLimits, boolean movesStays) {

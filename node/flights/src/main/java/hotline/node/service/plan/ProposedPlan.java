@@ -7,6 +7,7 @@ import hotline.api.view.PlanViews.PlannedMove;
 import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.PlanViews.RemainingReason;
 import hotline.flight.FlightAirspace;
+import hotline.flight.Sortie;
 import hotline.flight.StayMove;
 import hotline.flight.StaySearch;
 import hotline.line.base.EntityId;
@@ -162,6 +163,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
     List<Volume> moved = after.declared().stream().map(ExactVolume::volume).toList();
     long startUs = moved.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow();
     long endUs = moved.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow();
+    Sortie sortie = after.flown().sortie();
     return new Move(
         flight.ref(),
         plannedMove.displacement(),
@@ -182,8 +184,8 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
                 entered.orElse(null),
                 plannedMove.displacement().feet(),
                 node.context().inputReader()),
-            Micros.toInstant(startUs),
-            Micros.toInstant(endUs),
+            Micros.toInstant(sortie == null ? startUs : sortie.startUs()),
+            Micros.toInstant(sortie == null ? endUs : sortie.endUs()),
             resolves.stream().map(other -> conflictReference(flight, other)).toList(),
             plannedMove.requires().stream().map(PlanText::shortReference).toList(),
             false,

@@ -1,7 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.planner.Planner;
-import hotline.planner.PlanningProblem;
 import hotline.airspace.Circle;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
@@ -29,6 +27,8 @@ import hotline.node.service.notice.SortieReader;
 import hotline.node.service.terms.TermsService;
 import hotline.planner.Displacement;
 import hotline.planner.Obstacle;
+import hotline.planner.Planner;
+import hotline.planner.PlanningProblem;
 import hotline.planner.Resolution;
 import hotline.planner.Resolution.FlightMove;
 import hotline.planner.Resolution.RemainingConflict;
@@ -80,7 +80,7 @@ final class StayMoves {
         && !flight.isAirborne()
         && sortie.startUs() > flight.readAtUs()
         && !flight.locksForProposals().time()
- && !node.store().moveRestrictions().areStaysLocked(flight.ref().entity())
+        && !node.store().moveRestrictions().areStaysLocked(flight.ref().entity())
         && LinkedFlights.among(
                 node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
             .stream()
@@ -106,10 +106,17 @@ final class StayMoves {
       return;
     }
     // A stay that is too low may still move if the flight also climbs.
-    var climb = new Displacement(flight.locks().level() ? 0 : Math.max(0, survey.limits().limitFeet() - flight.offset().feet()), 0);
+    var climb =
+        new Displacement(
+            flight.locks().level()
+                ? 0
+                : Math.max(0, survey.limits().limitFeet() - flight.offset().feet()),
+            0);
     Map<StayMove, FlightAirspace> candidates = new LinkedHashMap<>();
     for (StayMove move : StayMove.candidatesOf(sortie)) {
-      rebuilt(flight, move).filter(it -> it.moved(climb).filter(high -> keepsToTheGround(flight, move, high)).isPresent())
+      rebuilt(flight, move)
+          .filter(it ->
+              it.moved(climb).filter(high -> keepsToTheGround(flight, move, high)).isPresent())
           .ifPresent(it -> candidates.put(move, it));
     }
     if (!candidates.isEmpty()) {
@@ -133,8 +140,6 @@ final class StayMoves {
         .map(LineCrossing::line)
         .toList();
   }
-
-  
 
   private boolean isPermitted(MovableFlight flight, Choice choice) {
     FlownFlight after = choice.flight();
@@ -180,9 +185,19 @@ final class StayMoves {
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
       List<Displacement> shifts =
           Planner.movesWithinLimits(problem, ref).stream()
-              .filter(it -> it.feet() <= 0 || survey.terrainConstraintsOf(flight).permits(it.feet(), flight.movesFromUs()))
+              .filter(it ->
+                  it.feet() <= 0
+                      || survey
+                          .terrainConstraintsOf(flight)
+                          .permits(it.feet(), flight.movesFromUs()))
               .toList();
-      search.choose(flight.flown(), candidates, shifts, (stay, route) -> keepsToTheGround(flight, stay, route), it -> isPermitted(flight, it))
+      search
+          .choose(
+              flight.flown(),
+              candidates,
+              shifts,
+              (stay, route) -> keepsToTheGround(flight, stay, route),
+              it -> isPermitted(flight, it))
           .ifPresent(choice -> {
             List<NoticeRef> left = search.conflictsOf(choice.flight());
             List<NoticeRef> resolved =

@@ -112,7 +112,9 @@ final class TakeOffAnswers {
     }
     List<TakeOffOption> options = new ArrayList<>();
     List<Candidate> candidates = candidatesOf(survey, check, answer);
-    boolean waitsBehind = answer.outcome() == Outcome.NO_MOVE && candidates.stream().anyMatch(each -> each.choice() == TakeOffChoice.WAIT);
+    boolean waitsBehind =
+        answer.outcome() == Outcome.NO_MOVE
+            && candidates.stream().anyMatch(each -> each.choice() == TakeOffChoice.WAIT);
     if (answer.outcome() == Outcome.NO_MOVE && survey.followers.isEmpty()) {
       addLaterTime(survey, candidates, reasons);
     }
@@ -155,7 +157,9 @@ final class TakeOffAnswers {
   private static void addLaterTime(
       TakeOffSurvey survey, List<Candidate> candidates, List<Sentence> reasons) {
     TakeOffCheck check = survey.newCheckOfNextHour();
-    check.findLaterTime().or(check.toleratingOwnFlights()::findLaterTime)
+    check
+        .findLaterTime()
+        .or(check.toleratingOwnFlights()::findLaterTime)
         .ifPresentOrElse(
             later -> {
               reasons.add(

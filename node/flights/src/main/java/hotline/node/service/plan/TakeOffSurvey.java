@@ -150,7 +150,8 @@ final class TakeOffSurvey {
    * board, this asks only about the airspace that the amendment would declare.
    */
   Optional<Departure.Option> confirmLaterTime(long takeOffUs) {
-    Departure.Option option = newCheckOfNextHour().toleratingOwnFlights().laterOption(takeOffUs).orElse(null);
+    Departure.Option option =
+        newCheckOfNextHour().toleratingOwnFlights().laterOption(takeOffUs).orElse(null);
     if (option == null) {
       return Optional.empty();
     }

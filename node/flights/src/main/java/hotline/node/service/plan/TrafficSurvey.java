@@ -175,8 +175,8 @@ final class TrafficSurvey {
   }
 
   MoveLimits limits() {
- return moveLimits;
-}
+    return moveLimits;
+  }
 
   /**
    * Returns a survey of the same flights in which every broad flight is only its blocks. A decision

@@ -1,34 +1,35 @@
 package hotline.node.scenario.notice;
 
-import hotline.node.scenario.PlannerFixture;
-import java.util.Objects;
-import hotline.api.request.NoticeRequest;
-import hotline.api.request.TakeOffChoice;
-import java.time.Duration;
-import hotline.node.scenario.TwoNodes;
-import org.junit.jupiter.api.AfterEach;
-import java.time.temporal.ChronoUnit;
-import hotline.api.view.EnteredFlight;
-import java.util.List;
-import hotline.airspace.typed.TypedPosition;
-import java.io.IOException;
-import java.time.Instant;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.api.Test;
-import hotline.api.view.EnteredSortie;
-import hotline.api.request.PlanRequest;
-import hotline.testkit.GateTest;
-import org.junit.jupiter.params.ParameterizedTest;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import hotline.airspace.Position;
+import hotline.airspace.typed.TypedPosition;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffResult;
-import hotline.api.view.PlanViews.Plan;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.PlanRequest;
+import hotline.api.request.TakeOffChoice;
+import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
 import hotline.api.view.PlanViews.MovedStay;
+import hotline.api.view.PlanViews.Plan;
+import hotline.node.scenario.PlannerFixture;
+import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests on two real nodes what a plan and Ready do where no change of level or time within the
@@ -60,11 +61,15 @@ class MovedStaysTest {
   private String declare(String label, String text, int minutesLater, boolean isBroad) {
     String start = takeOff.plus(Duration.ofMinutes(minutesLater)).toString();
     var route = new NoticeRequest.Route(List.of(text), null, null, null, start, null, null);
-    return planner.declareFlight(line.north(), NoticeRequest.Declare.builder("transit").label(label).route(route).broad(isBroad).build());
+    return planner.declareFlight(
+        line.north(),
+        NoticeRequest.Declare.builder("transit").label(label).route(route).broad(isBroad).build());
   }
 
   private String declareInConflict(String level, String details, boolean isBroad) {
-    var _ = planner.declareFlight(line.south(), planner.blockNotice("BLOCK", "46.5 N 9.0 E", 50, 400, 0, 300));
+    var _ =
+        planner.declareFlight(
+            line.south(), planner.blockNotice("BLOCK", "46.5 N 9.0 E", 50, 400, 0, 300));
     String flight = declare("HAWK1", SORTIE.formatted(level, details), 0, isBroad);
     planner.awaitConflicts(1);
     return flight;
@@ -81,7 +86,8 @@ class MovedStaysTest {
   }
 
   private static Position placeOf(MovedStay stay) {
-    return new Position(stay.toLatLngNanodegrees().getFirst(), stay.toLatLngNanodegrees().getLast());
+    return new Position(
+        stay.toLatLngNanodegrees().getFirst(), stay.toLatLngNanodegrees().getLast());
   }
 
   @Test
@@ -104,7 +110,9 @@ class MovedStaysTest {
     // The limit still counts from the entered place after a restart.
     line.stop(TwoNodes.NORTH);
     var _ = line.start(TwoNodes.NORTH);
-    var _ = planner.declareFlight(line.south(), planner.blockNotice("NORTHERN", "47.1 N 9.1 E", 50, 400, 0, 300));
+    var _ =
+        planner.declareFlight(
+            line.south(), planner.blockNotice("NORTHERN", "47.1 N 9.1 E", 50, 400, 0, 300));
     planner.awaitConflicts(1);
     MovedStay again = Objects.requireNonNull(planWithStays().moves().getFirst().stay());
     assertThat(placeOf(again).distanceMm(ORBIT)).isBetween(19 * 1_852_000L, 20 * 1_852_000L);
@@ -122,9 +130,12 @@ class MovedStaysTest {
     String flight = declareInConflict("FL210", "", false);
     Plan plan = planWithStays();
     assertSucceeded(line.north().submit(new PlanRequest.Lock(flight, null, null, true)));
-    assertThat(line.north().submit(new PlanRequest.Apply(plan.id(), null)).code()).isEqualTo("move-not-allowed");
+    assertThat(line.north().submit(new PlanRequest.Apply(plan.id(), null)).code())
+        .isEqualTo("move-not-allowed");
     assertThat(planWithStays().moves()).isEmpty();
-    assertThat(line.north().planner().locks()).singleElement().matches(each -> each.stays() && !each.level());
+    assertThat(line.north().planner().locks())
+        .singleElement()
+        .matches(each -> each.stays() && !each.level());
   }
 
   @Test
@@ -139,9 +150,14 @@ class MovedStaysTest {
   void planIsRefusedIfAFlightHasSinceTakenTheNewPlace() {
     var _ = declareInConflict("FL210", "", false);
     Plan plan = planWithStays();
-    Position beyond = placeOf(Objects.requireNonNull(plan.moves().getFirst().stay())).toward(0, 20 * 1_852_000L);
-    var _ = planner.declareFlight(line.south(), planner.blockNotice("LATER", TypedPosition.write(beyond), 50, 400, 0, 300));
-    assertThat(line.north().submit(new PlanRequest.Apply(plan.id(), null)).code()).isEqualTo("move-conflicts");
+    Position beyond =
+        placeOf(Objects.requireNonNull(plan.moves().getFirst().stay())).toward(0, 20 * 1_852_000L);
+    var _ =
+        planner.declareFlight(
+            line.south(),
+            planner.blockNotice("LATER", TypedPosition.write(beyond), 50, 400, 0, 300));
+    assertThat(line.north().submit(new PlanRequest.Apply(plan.id(), null)).code())
+        .isEqualTo("move-conflicts");
   }
 
   private TakeOffAnswer ready(String flight) {
@@ -151,7 +167,9 @@ class MovedStaysTest {
 
   @Test
   void readyOffersATimeBeyondTheLimitsAndAcceptsIt() {
-    var _ = planner.declareFlight(line.south(), planner.blockNotice("BLOCK", "46.8 N 6.9 E", 0, 400, 0, 50));
+    var _ =
+        planner.declareFlight(
+            line.south(), planner.blockNotice("BLOCK", "46.8 N 6.9 E", 0, 400, 0, 50));
     String flight = declare("HAWK1", SORTIE.formatted("FL210", ""), 0, false);
     line.advanceClockMinutes(20);
 
@@ -160,14 +178,18 @@ class MovedStaysTest {
     assertThat(answer.result()).isEqualTo(TakeOffResult.NO_MOVE);
     Instant later = answer.options().getFirst().at();
     assertThat(Duration.between(takeOff, later).toMinutes()).isBetween(31L, 32L);
-    assertSucceeded(line.north().submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.WAIT, answer.id())));
+    assertSucceeded(
+        line.north()
+            .submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.WAIT, answer.id())));
     line.waitUntil(() -> entered(flight).start().equals(later), "the flight is amended");
     planner.awaitConflicts(0);
   }
 
   @Test
   void readyNamesAnOwnFlightThatOnlyTheClimbMeetsAsPlanned() {
-    var _ = planner.declareFlight(line.north(), planner.blockNotice("DRONE", "46.8 N 6.9 E", 80, 90, 0, 300));
+    var _ =
+        planner.declareFlight(
+            line.north(), planner.blockNotice("DRONE", "46.8 N 6.9 E", 80, 90, 0, 300));
     String flight = declare("HAWK1", SORTIE.formatted("FL210", ""), 0, false);
     line.advanceClockMinutes(23);
 
@@ -175,12 +197,16 @@ class MovedStaysTest {
 
     assertThat(answer.result()).isEqualTo(TakeOffResult.NO_KNOWN_CONFLICT);
     assertThat(answer.cautions().toString()).contains("meets your flight DRONE in a climb");
-    assertSucceeded(line.north().submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.NOW, answer.id())));
+    assertSucceeded(
+        line.north()
+            .submit(new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.NOW, answer.id())));
   }
 
   @Test
   void readyDoesNotTolerateAnOwnFlightAtTheLevelOfTheStay() {
-    var _ = planner.declareFlight(line.north(), planner.blockNotice("DRONE", "46.8 N 9.0 E", 100, 300, 0, 300));
+    var _ =
+        planner.declareFlight(
+            line.north(), planner.blockNotice("DRONE", "46.8 N 9.0 E", 100, 300, 0, 300));
     String flight = declare("HAWK1", SORTIE.formatted("FL210", ""), 0, false);
     line.advanceClockMinutes(23);
 
@@ -196,9 +222,13 @@ class MovedStaysTest {
     "'300 kt, climb 3000 ft/min, descent 900 ft/min', 3000, 900, false"
   })
   void descentHasItsOwnRate(String details, long climb, long descent, boolean hasRemark) {
-    String text = "46.8 N 6.9 E [take off 1500 ft, %s] to 46.8 N 9.5 E [FL110, land 1500 ft]".formatted(details);
-    EnteredSortie sortie = Objects.requireNonNull(entered(declare("RLF1", text, 0, false)).sortie());
-    assertThat(List.of(sortie.climbFeetPerMinute(), sortie.descentFeetPerMinute())).containsExactly(climb, descent);
+    String text =
+        "46.8 N 6.9 E [take off 1500 ft, %s] to 46.8 N 9.5 E [FL110, land 1500 ft]"
+            .formatted(details);
+    EnteredSortie sortie =
+        Objects.requireNonNull(entered(declare("RLF1", text, 0, false)).sortie());
+    assertThat(List.of(sortie.climbFeetPerMinute(), sortie.descentFeetPerMinute()))
+        .containsExactly(climb, descent);
     assertThat(sortie.readBack().toString().contains("Few aircraft")).isEqualTo(hasRemark);
   }
 }
