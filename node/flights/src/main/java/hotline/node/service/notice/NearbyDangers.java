@@ -7,6 +7,7 @@ import hotline.alarms.TitleNames;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
+import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.line.base.EntityId;
@@ -91,13 +92,13 @@ public final class NearbyDangers {
         context.keepOuts().obstacles().stream()
             .map(KeepOutObstacle::id)
             .collect(Collectors.toSet());
+    Instant now = context.clock().instant();
     Stream<MessagingViews.Message> standing =
         messages.openMessages().stream()
             .filter(each -> each.kind() == MessageKind.STOP || each.kind() == MessageKind.DISTRESS)
             .filter(each ->
                 each.understood().lifted() == null && each.understood().replacedBy() == null)
-            .filter(each -> !checkedKeepOuts.contains(each.id()));
-    Instant now = context.clock().instant();
+            .filter(each -> !checkedKeepOuts.contains(each.id()) && !isOver(each, now));
     Stream<MessagingViews.Message> warnings =
         messages.messages(RECENT_MESSAGES_MAX).stream()
             .filter(each -> each.kind() == MessageKind.WARNING)
@@ -122,6 +123,13 @@ public final class NearbyDangers {
     return List.copyOf(latest.values());
   }
 
+  /** Returns whether a message is a keep-out whose period has ended. */
+  private static boolean isOver(MessagingViews.Message message, Instant now) {
+    var area = message.understood().keepOut();
+    Instant end = area == null ? null : area.end();
+    return end != null && end.isBefore(now);
+  }
+
   /** A keep-out that is not checked has an area, which its place does not describe. */
   private static boolean mayConcern(MessagingViews.Message message, List<Footprint> route) {
     var place = message.place();
@@ -142,6 +150,10 @@ public final class NearbyDangers {
                 .overlaps(flight.times()))
         .forEach(each -> retimed.add(each.notice().entity()));
     UntimelyFlight.findHeld(context).forEach(each -> retimed.add(each.notice().entity()));
+    // A flight that is more than an hour late is compared only at its declared time.
+    traffic.flown().measurements().byFlight().values().stream()
+        .filter(each -> !each.isSeen() && each.us() > FlightDelay.DELAY_MAX_US)
+        .forEach(each -> retimed.add(each.flight().entity()));
     Set<EntityId> company = new HashSet<>(Set.of(flight.id()));
     for (FlownFlight each : traffic.flown().recorded(terms)) {
       if (flight.isExemptFrom(each)) {
