@@ -24,8 +24,8 @@ import java.util.stream.LongStream;
  * meets nothing there, and if the planner's rules permit it as a move of the retimed flight. If it
  * amends a broad flight, the new blocks must not create a conflict either.
  *
- * <p>If nothing clears the flight, it may go on meeting the own flights that it meets as planned,
- * but only in climbs and descents; see {@link OwnPair}.
+ * <p>If nothing clears the flight, it may go on meeting the own flights that it already meets, but
+ * only in climbs and descents; see {@link OwnPair}.
  *
  * <p>This class is not thread-safe.
  */
@@ -153,16 +153,19 @@ public final class TakeOffCheck {
 
   /**
    * Returns the own flights that an option meets only in climbs and descents, and that the flight
-   * also meets as planned.
+   * already meets, either as planned or at its present delay.
    */
   public List<FlownFlight> ownMeetingsOf(Option option) {
     FlownFlight planned = knowledge.flight.with(departure.airspace(), Timing.DECLARED);
+    FlownFlight delayed = planned.with(now.airspace());
     FlownFlight retimed = planned.with(option.airspace());
     long nowUs = knowledge.traffic.nowUs();
     return knowledge
         .traffic
         .ownFlights()
-        .filter(other -> !planned.isExemptFrom(other) && new OwnPair(planned, other).meets(0))
+        .filter(other -> !planned.isExemptFrom(other))
+        .filter(other ->
+            new OwnPair(planned, other).meets(0) || new OwnPair(delayed, other).meets(nowUs))
         .filter(other -> new OwnPair(retimed, other).meets(nowUs))
         .filter(other -> new OwnPair(retimed, other).keepsEssentialsApart(nowUs))
         .toList();

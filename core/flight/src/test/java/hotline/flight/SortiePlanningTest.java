@@ -14,6 +14,8 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.InputReader;
 import hotline.flight.SortieBuilder.Level;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.TermsDefaults;
 import hotline.planner.Displacement;
@@ -28,12 +30,16 @@ import hotline.planner.PlanningProblem;
 import hotline.planner.Rejection;
 import hotline.testkit.Chance;
 import hotline.testkit.Suite;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -285,5 +291,114 @@ class SortiePlanningTest {
     }
     assertThat(plan.remaining().stream().map(each -> List.of(each.flight(), each.other())))
         .containsExactlyElementsOf(remaining);
+  }
+
+  private static FlownFlight flown(int id, FlightAirspace airspace) {
+    var ref =
+        new NoticeRef(
+            new EntityId(ByteBuffer.allocate(EntityId.LENGTH_BYTES).putInt(id).array()), 1);
+    return new FlownFlight(ref, airspace, Timing.DECLARED, FlownFlight.Company.NONE, MINIMA);
+  }
+
+  /** Asks the planner and {@link OwnPair}, which must agree, whether the first flight may move. */
+  private static boolean mayMove(FlightAirspace first, FlightAirspace second, Displacement move) {
+    boolean isAllowed =
+        Planner.check(problem(List.of(first, second), List.of()), Map.of(0, move)).isEmpty();
+    var moved = new OwnPair(flown(0, first.moved(move).orElseThrow()), flown(1, second));
+    assertThat(moved.mayReplace(new OwnPair(flown(0, first), flown(1, second)), 0))
+        .isEqualTo(isAllowed);
+    return isAllowed;
+  }
+
+  @Test
+  void sortieThatMeetsAnOwnFlightInItsClimbMayMoveWithoutIt() {
+    assertThat(
+            mayMove(
+                eastAndBack(),
+                block(20, 8_000, 9_000, -30, 30),
+                new Displacement(0, 5 * MINUTE_US)))
+        .isTrue();
+  }
+
+  @Test
+  void ownFlightsThatAreClearStayClear() {
+    assertThat(
+            mayMove(
+                eastAndBack(), block(20, 8_000, 9_000, 12, 30), new Displacement(0, 8 * MINUTE_US)))
+        .isFalse();
+  }
+
+  @Test
+  void ownFlightsThatMeetInAClimbKeepTheirStaysApart() {
+    FlightAirspace higher = FlightAirspace.exact(sortie(BASE, 90, 3, 190, 170, 180));
+    assertThat(new OwnPair(flown(0, eastAndBack()), flown(1, higher)).meets(0)).isTrue();
+    assertThat(mayMove(eastAndBack(), higher, new Displacement(0, -MINUTE_US))).isTrue();
+    assertThat(mayMove(eastAndBack(), higher, UP)).isFalse();
+  }
+
+  @Test
+  void ownFlightsThatMeetInAClimbKeepTheirRunwayTimesApart() {
+    FlightAirspace higher = FlightAirspace.exact(sortie(BASE, 90, 3, 190, 170, 180));
+    assertThat(mayMove(eastAndBack(), higher, new Displacement(0, MINUTE_US))).isTrue();
+    assertThat(mayMove(eastAndBack(), higher, new Displacement(0, 2 * MINUTE_US))).isFalse();
+  }
+
+  @Test
+  void moveNamesOnlyThePlacesWhereOwnFlightsDidNotMeetBefore() {
+    FlightAirspace climbOut = block(20, 8_000, 9_000, -30, 30);
+    FlightAirspace both =
+        FlightAirspace.exact(
+            Stream.concat(
+                    climbOut.declared().stream(),
+                    block(40, 8_000, 9_000, 15, 30).declared().stream())
+                .toList());
+    var before = new OwnPair(flown(0, eastAndBack()), flown(1, both));
+    var after =
+        new OwnPair(
+            flown(0, eastAndBack().moved(new Displacement(0, 5 * MINUTE_US)).orElseThrow()),
+            flown(1, both));
+    assertThat(before.meetingsBeyond(before, 0)).isEmpty();
+    assertThat(after.meetingsBeyond(before, 0))
+        .singleElement()
+        .matches(each -> each.place().distanceMm(BASE.toward(90_000, 40 * NM)) < 12 * NM);
+  }
+
+  @Test
+  void stopOnTheGroundHasNoVolumeUnlessTheLegsAreFromTheEarlierRelease() {
+    Sortie sortie =
+        builder(BASE, 0)
+            .ground(0, 0, null)
+            .flyTo(1, BASE.toward(0, 20 * NM), Level.of("3000 ft AMSL"), 120)
+            .ground(1, 30 * MINUTE_US, null)
+            .flyTo(2, BASE, Level.of("3000 ft AMSL"), 120)
+            .ground(2, 0, null)
+            .build("");
+    var stored =
+        new Sortie(
+            "",
+            BASE,
+            new Sortie.Assumptions(1_000, 30_000_000, 3_000, false, null),
+            sortie.legs(),
+            sortie.pieces(),
+            sortie.changes());
+    var parked = new TimeInterval(START_US + 11 * MINUTE_US, START_US + 39 * MINUTE_US);
+    assertThat(sortie.volumes()).noneMatch(each -> each.occupiedTimes().overlaps(parked));
+    assertThat(stored.volumes()).anyMatch(each -> each.occupiedTimes().overlaps(parked));
+  }
+
+  @Test
+  void slowerDescentBeginsEarlierAndLeavesTheClimbAlone() {
+    Sortie one = Objects.requireNonNull(eastAndBack().flown().sortie());
+    Sortie two = one.withRates(new Sortie.Rates(1_000, 750));
+    ToLongFunction<Sortie> lastLevelUs =
+        each ->
+            each.volumes().stream()
+                .filter(it -> it.path() != null)
+                .mapToLong(it -> it.occupiedTimes().endUs())
+                .max()
+                .orElseThrow();
+    assertThat(lastLevelUs.applyAsLong(one) - lastLevelUs.applyAsLong(two))
+        .isBetween(4 * MINUTE_US, 6 * MINUTE_US);
+    assertThat(two.volumes().subList(0, 12)).isEqualTo(one.volumes().subList(0, 12));
   }
 }

@@ -3,9 +3,12 @@ package hotline.simulator.sky;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.PlanRequest;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews.StripState;
 import hotline.testkit.GateTest;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -161,6 +164,63 @@ class DeclaredSortieScenesTest extends OwnAircraftScenes {
     scene.playUntil(260);
 
     scene.mustHaveSounded(120, 260, "OFF_PLAN.*HAWK1");
+  }
+
+  @Test
+  void landingFreesTheLegsThatHaveBeenFlownAndNoOthers() {
+    scene.north.launchesSortie(SHUTTLE.replace("120 kt", "120 kt, margin 10 min"), shuttle());
+    scene.playUntil(300);
+    assertThat(isInTheWayAt(0)).as("the return is still to be flown").isTrue();
+    scene.playUntil(650);
+    assertThat(isInTheWayAt(0)).isFalse();
+  }
+
+  @Test
+  void presumedLandingFreesNothing() {
+    scene.north.launchesSortie(
+        FERRY.replace("240 kt", "240 kt, margin 10 min"),
+        departing(240, 2_000, 3_000).at(90).vanishes());
+    scene.playUntil(200);
+    assertThat(isInTheWayAt(8)).isTrue();
+  }
+
+  /** Returns whether Check names an own flight for a low block north of the base. */
+  private boolean isInTheWayAt(double northNm) {
+    var block =
+        new NoticeRequest.Volume(
+            List.of(place(0, northNm)), "1 NM", "FL010", "FL020", "now", "for 1 min", null);
+    var flight = NoticeRequest.Declare.builder("transit").volumes(List.of(block)).build();
+    return !scene.north.api().flightChecks().checkFlight(flight).ownFlights().isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nothing", "line", "keep-out"})
+  void movedStayNewlyCrossesNoAgreedLineOrKeepOut(String inTheEast) {
+    if (inTheEast.equals("line")) {
+      scene.agreeOnRiver();
+    }
+    // South's block leaves room only to the east of the orbit, and so beyond the river.
+    var block =
+        new NoticeRequest.Volume(
+            List.of(place(-52, 0)), "43 NM", "FL050", "FL400", "now", "for 3 h", null);
+    scene.south.submits(NoticeRequest.Declare.builder("transit").volumes(List.of(block)).build());
+    String text =
+        "%s [FL210, 300 kt] to %s [stay 30 min, 4 NM] to %s"
+            .formatted(place(-3, 60), place(-6, 0), place(-3, 61));
+    var route = new NoticeRequest.Route(List.of(text), null, null, null, "+30min", null, null);
+    scene.north.submits(NoticeRequest.Declare.builder("transit").route(route).build());
+    if (inTheEast.equals("keep-out")) {
+      var _ =
+          scene.south.closes(
+              SceneArea.circle(25).around(33, 0).between(0, 40_000).from(0).until(10_000));
+    }
+    scene.playUntil(10);
+    scene.north.submits(new PlanRequest.Resolve(false, true));
+    scene.playUntil(20);
+
+    var plan = scene.north.api().planner().plan().orElseThrow();
+    assertThat(plan.conflicts()).isEqualTo(1);
+    assertThat(plan.moves()).hasSize(inTheEast.equals("nothing") ? 1 : 0);
   }
 
   /** Plays on, and asserts that there is one strip, no sound, and never an unexpected item. */

@@ -30,7 +30,6 @@ import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -185,14 +184,15 @@ class PlannedDayTest {
         "%d conflicts; %d after the default limits; %d after the second search%n",
         first, afterDefault, afterSecond);
 
-    var random = new SplittableRandom(1);
-    Map<Flight, Instant> readyAt = new LinkedHashMap<>();
-    flights.forEach(each ->
-        readyAt.put(
-            each,
-            each.takeOff().plus(Duration.ofMinutes(random.nextInt(1, LATE_MAX_MINUTES + 1)))));
+    List<Map.Entry<Flight, Instant>> readyAt = new ArrayList<>();
+    for (Flight each : flights) {
+      for (int minutes : List.of(1, 4, 7, LATE_MAX_MINUTES)) {
+        readyAt.add(Map.entry(each, each.takeOff().plus(Duration.ofMinutes(minutes))));
+      }
+    }
+    readyAt.sort(Map.Entry.comparingByValue());
     List<TakeOffAnswer> answers = new ArrayList<>();
-    for (var each : readyAt.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
+    for (var each : readyAt) {
       line.advanceClockMinutes(
           (int)
               Math.max(

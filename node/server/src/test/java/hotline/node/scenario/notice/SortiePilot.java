@@ -153,7 +153,9 @@ final class SortiePilot {
       }
       double change = feetPerSecond * (isBrisk ? 3 : 1);
       altitude += Math.clamp(target - altitude, -change, change);
-      if (s % 10 == 0) {
+      // An aircraft that is parked needs no airspace.
+      boolean isParked = step.kind() == Kind.GROUND && altitude == target;
+      if (s % 10 == 0 && !isParked) {
         Position at =
             step.kind() == Kind.STAY
                 ? step.to().toward(s * 1_500L % 360_000, step.radius() * 9 / 10)
