@@ -8,6 +8,7 @@
   @for(String x : axis.nowPosition().stream().toList())<line class="now" x1="${x}" x2="${x}" y2="100%"/>@endfor
   ${bars}
   @for(String x : axis.meetingsOf(rows))<use class="mark own" href="#p3" x="${x}" y="50%" width="12" height="12"/>@endfor
+  @for(String x : axis.arrangedConflictsOf(rows))<use class="mark arranged" href="#p2" x="${x}" y="50%" width="12" height="12"/>@endfor
   @for(String x : axis.conflictsOf(rows))<use class="mark" href="#p2" x="${x}" y="50%" width="12" height="12"/>@endfor
   @for(String x : axis.keepOutsOf(rows))<use class="mark keep-out" href="#p1" x="${x}" y="50%" width="12" height="12"/>@endfor
 </svg>

@@ -33,7 +33,7 @@
   <td class="when">
     <span class="hide">
       ${flight.times()}
-      @for(var conflict : row.conflicts().stream().limit(3).toList()) · ${page.text("board.conflict", Format.isolateValue(new ConflictText(page, conflict).name()))}@endfor
+      @for(var conflict : row.conflicts().stream().limit(3).toList()) · ${page.text(conflict.arranged() ? "board.conflict.arranged" : "board.conflict", Format.isolateValue(new ConflictText(page, conflict).name()))}@endfor
       @for(var met : row.meetings().stream().limit(3).toList()) · ${page.text("meeting.mark", Format.isolateValue(met.name()))}@endfor
       @if(row.conflicts().isEmpty() && page.hasUrgentProfile()) · ${page.text("flights.not-checked")}@endif
     </span>

@@ -23,7 +23,11 @@
       @endfor
     </form>
   @endif
+  !{long requests = page.api().urgentOnly().isPresent() ? 0 : page.activeConflicts().filter(each -> each.asksThisPartyToMove()).count();}
   <ol id="thread" data-live>
+    @if(requests > 0 && !MessageList.showsReports(page))
+      <li class="msg" data-key="requests"><a href="${page.urlFor("/flights")}">${page.text("messages.requests", requests)}</a></li>
+    @endif
     @for(var message : list.messages())
       @if(!message.understood().isCallSignal())
         @template.message.item(page, message)
@@ -31,7 +35,7 @@
         @template.message.callSignal(page, message)
       @endif
     @else
-      <li class="msg soft">${page.text("messages.none")}</li>
+      @if(requests == 0)<li class="msg soft">${page.text("messages.none")}</li>@endif
     @endfor
   </ol>
 `)

@@ -40,6 +40,8 @@
           ${page.word("notice.conflict", conflict.state())}
         @elseif(!open)
           ${page.text("format.over")}
+        @elseif(conflict.arranged())
+          <b>${page.text("arrangement.not-clear")}</b> @template.arrangement.terms(page, conflict.arrangement())
         @elseif(conflict.unresolvable())
           ${page.text("notice.conflict.unresolvable")}
         @elseif(conflict.offersMoveToThisParty())

@@ -7,14 +7,15 @@
 !{var board = FlightBoard.of(page);}
 !{var axis = BoardAxis.of(board);}
 !{long conflicts = page.activeConflicts().count();}
+!{long arranged = page.activeConflicts().filter(each -> each.arranged()).count();}
 !{boolean filters = FlightBoard.FILTER_FIELDS.stream().anyMatch(name -> !page.submittedValue(name).isEmpty());}
 <main class="day" id="main">
   @for(var row : board.own().selected().stream().toList())@template.board.selected(page, board, row)@endfor
   <section class="pane day-list" aria-labelledby="ht">
     <header>
-      <h2 id="ht"><span id="ht-count" data-live>${page.hasUrgentProfile() && conflicts == 0 ? page.text("profile.not-checked", page.line().urgentProfile().displayName()) : page.text("flights.count", board.conflictCount(), board.total())}</span></h2>
+      <h2 id="ht"><span id="ht-count" data-live>${page.hasUrgentProfile() && conflicts == 0 ? page.text("profile.not-checked", page.line().urgentProfile().displayName()) : page.text("flights.count", board.conflictCount(), board.total())}@if(arranged > 0) · ${page.text("flights.arranged", arranged)}@endif</span></h2>
       <div id="ht-resolve" data-live>
-        @if(conflicts > 0 && page.offers(Right.SPEAK) && page.permissions().allows(LineAction.MOVE))@template.plan.resolve(page)@endif
+        @if(conflicts > arranged && page.offers(Right.SPEAK) && page.permissions().allows(LineAction.MOVE))@template.plan.resolve(page)@endif
       </div>
       <details class="day-filter" open="${filters}">
         <summary>${page.text("flights.filter")}</summary>

@@ -23,6 +23,9 @@
     <a href="${page.noticeUrl(conflict.ownEntity())}">${page.text("todo.details")}</a>
   </header>
   <ul>
+    @if(conflict.arrangement() != null || conflict.proposal() != null)
+      <li class="arrangement" data-key="arrangement">@template.arrangement.state(page, conflict)</li>
+    @endif
     @if(found != null)
       @for(var move : found.moves())
         <li data-key="${conflict.ownEntity() + ":" + move.feet() + ":" + move.seconds()}">
@@ -34,7 +37,7 @@
     @if(best != null && found != null && found.caution() != null)
       <li data-key="caution"><p>${page.localise(found.caution())}</p></li>
     @endif
-    @if(movable && best == null && page.offers(Right.SPEAK))
+    @if(movable && best == null && !conflict.arranged() && page.offers(Right.SPEAK))
       <li data-key="${found == null ? "search" : "search-again"}" data-search="${found == null ? conflict.ownEntity() + ":" + profile.own().version() : null}">
         <p role="status">
           @if(found == null)
@@ -53,14 +56,20 @@
     @endif
     !{var exact = hotline.console.notice.BroadText.exactPreview(page, profile.own());}
     @if(exact != null)<li data-key="exact">@template.notice.exactOffer(page, conflict.ownEntity(), exact)</li>@endif
-    <li data-key="${"other:" + conflict.reference() + ":" + conflict.state()}">
-      @if(conflict.toBeAnsweredHere() && page.offers(Right.SPEAK))
-        <p><b>${page.text("side.ask", other)}</b> <small>${page.text("side.ask.why")}</small></p>
-        @template.sideview.ask(page, profile, "btn", page.text("side.ask.button"))
-      @else
-        <p>@template.sideview.conflictState(page, conflict)</p>
-        @if(!page.isReplay())@template.message.call(page, conflict.otherParty())@endif
-      @endif
-    </li>
+    @if(!conflict.arranged())
+      <li data-key="${"other:" + conflict.reference() + ":" + conflict.state()}">
+        @if(conflict.toBeAnsweredHere() && page.offers(Right.SPEAK))
+          <p><b>${page.text("side.ask", other)}</b> <small>${page.text("side.ask.why")}</small></p>
+          @template.sideview.ask(page, profile, "btn", page.text("side.ask.button"))
+        @else
+          <p>@template.sideview.conflictState(page, conflict)</p>
+          @if(conflict.asksThisPartyToMove() && page.offers(Right.SPEAK))@template.sideview.ask(page, profile, "btn", page.text("side.unable.button"))@endif
+          @if(!page.isReplay())@template.message.call(page, conflict.otherParty())@endif
+        @endif
+      </li>
+    @endif
+    @if(page.offers(Right.SPEAK) && conflict.certainty() == hotline.api.view.Certainty.EXACT)
+      <li data-key="arrange"><p><small>${page.text("side.arrange.why", other)}</small></p>@template.arrangement.link(page, conflict)</li>
+    @endif
   </ul>
 </div>

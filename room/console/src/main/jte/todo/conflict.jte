@@ -1,4 +1,4 @@
-<%-- The card of a conflict: who has to act, where it is, and the best move once one has been found. --%>
+<%-- The card of a conflict: who has to act, where it is, and every next step. A proposal is answered first. --%>
 @import hotline.api.request.Right
 @import hotline.console.notice.FlightShift
 @import hotline.console.page.Format
@@ -6,39 +6,50 @@
 @import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
-!{var call = conflict.messageId() == null ? null : page.api().messages().message(conflict.messageId()).orElse(null);}
-!{boolean movable = page.permissionsFor(conflict.ownEntity()).allows(LineAction.MOVE);}
-!{boolean calls = !movable || conflict.unresolvable() || !conflict.toMove().equals(page.line().party());}
-!{boolean callLeads = calls && !conflict.offersMoveToThisParty();}
-!{var profile = movable && page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
-<p>
-  @template.sideview.conflictState(page, conflict, brief = true)
-  @if(call != null && !call.answers().isEmpty())
-    !{var answer = call.answers().getLast();}
-    <br><b>${page.text("todo.conflict.answered", Format.party(answer.party()), answer.word(), answer.said())}</b>
+@template.arrangement.state(page, conflict)
+@if(!conflict.awaitsOurAgreement() && !conflict.arranged())
+  !{var call = conflict.messageId() == null ? null : page.api().messages().message(conflict.messageId()).orElse(null);}
+  !{boolean movable = page.permissionsFor(conflict.ownEntity()).allows(LineAction.MOVE);}
+  !{boolean calls = !movable || conflict.unresolvable() || !conflict.toMove().equals(page.line().party());}
+  !{boolean callLeads = calls && !conflict.offersMoveToThisParty();}
+  !{var profile = page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
+  !{boolean answers = profile != null && conflict.asksThisPartyToMove();}
+  !{boolean asksFirst = answers && conflict.toBeAnsweredHere() && profile.isOnlyOursAirborne();}
+  !{var unable = conflict.toBeAnsweredHere() ? page.text("side.ask", Format.party(conflict.otherParty())) : page.text("side.unable.button");}
+  <p>
+    @template.sideview.conflictState(page, conflict, brief = true)
+    @if(call != null && !call.answers().isEmpty())
+      !{var answer = call.answers().getLast();}
+      <br><b>${page.text("todo.conflict.answered", Format.party(answer.party()), answer.word(), answer.said())}</b>
+    @endif
+  </p>
+  !{var text = new hotline.console.conflict.ConflictText(page, conflict);}
+  <dl class="facts whole">
+    @template.part.fact(page.text("field.where"), text.place())
+    @template.part.fact(page.text("field.level"), text.levels())
+    @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
+      @template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))
+    @endif
+  </dl>
+  @if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
+  @if(asksFirst)@template.sideview.ask(page, profile, "btn", unable)@endif
+  @if(profile != null && movable)
+    !{var found = FlightShift.recentSearch(page, profile.own());}
+    @if(found == null || found.moves().isEmpty())
+      @template.sideview.search(page, conflict, "card", callLeads || asksFirst ? "btn" : "btn go", page.text("todo.conflict.search"))
+    @else
+      !{var move = found.moves().getFirst();}
+      @if(found.caution() != null)<p><b>${page.localise(found.caution())}</b></p>@endif
+      <div data-key="${"move:" + move.feet() + ":" + move.seconds()}">@template.sideview.apply(page, profile, move, "btn", profile.describe(move))</div>
+    @endif
   @endif
-</p>
-!{var text = new hotline.console.conflict.ConflictText(page, conflict);}
-<dl class="facts whole">
-  @template.part.fact(page.text("field.where"), text.place())
-  @template.part.fact(page.text("field.level"), text.levels())
-  @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
-    @template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))
+  @if(answers && !asksFirst)@template.sideview.ask(page, profile, "btn", unable)@endif
+  @template.arrangement.link(page, conflict)
+  @if(profile != null && movable && hotline.console.notice.BroadText.canMakeExact(page, profile.own()))
+    <a href="${hotline.console.notice.BroadText.exactUrl(conflict.ownEntity())}">${page.text("broad.exact.link")}</a>
   @endif
-</dl>
-@if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
-@if(profile != null)
-  !{var found = FlightShift.recentSearch(page, profile.own());}
-  @if(found == null || found.moves().isEmpty())
-    @template.sideview.search(page, conflict, "card", callLeads ? "btn" : "btn go", page.text("todo.conflict.search"))
-  @else
-    !{var move = found.moves().getFirst();}
-    @if(found.caution() != null)<p><b>${page.localise(found.caution())}</b></p>@endif
-    <div data-key="${"move:" + move.feet() + ":" + move.seconds()}">@template.sideview.apply(page, profile, move, "btn", profile.describe(move))</div>
-  @endif
+  @if(calls)@template.message.call(page, conflict.otherParty(), main = callLeads)@endif
+@else
+  @template.arrangement.link(page, conflict)
 @endif
-@if(profile != null && hotline.console.notice.BroadText.canMakeExact(page, profile.own()))
-  <a href="${hotline.console.notice.BroadText.exactUrl(conflict.ownEntity())}">${page.text("broad.exact.link")}</a>
-@endif
-@if(calls)@template.message.call(page, conflict.otherParty(), main = callLeads)@endif
 <a href="${page.noticeUrl(conflict.ownEntity())}">${page.text("todo.details")}</a>

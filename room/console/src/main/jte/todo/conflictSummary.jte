@@ -1,4 +1,10 @@
-<%-- The levels and the place of a conflict. --%>
+<%-- The levels and the place of a conflict, or how its flights pass. --%>
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
-${new hotline.console.conflict.ConflictText(page, conflict).levelsAndPlace()}
+@if(conflict.awaitsOurAgreement())
+  <b>${page.text("arrangement.proposed", hotline.console.page.Format.party(conflict.otherParty()))}</b>
+@elseif(conflict.arranged())
+  <b>${page.text("arrangement.not-clear")}</b> ${page.text("arrangement.alerts")}<br>@template.arrangement.terms(page, conflict.arrangement())
+@else
+  ${new hotline.console.conflict.ConflictText(page, conflict).levelsAndPlace()}
+@endif

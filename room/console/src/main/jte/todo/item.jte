@@ -24,7 +24,7 @@
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-danger="${entry.isOpenDanger()}" data-aircraft="${(item.sounds() || entry.isOpenDanger()) && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
     data-id="${item.id()}" data-pin="${pin.isEmpty() ? null : pin}" data-collision="${entry.isCollisionCourse()}" data-encounter="${entry.advised().isPresent()}" data-advises="${!entry.aircraft().isEmpty() || item.kind() == ItemKind.PILOT_INSTRUCTION}">
   @if(item.isConflict())
-    <span class="shape conflict">${AlarmShapes.renderShape("p2")}</span>
+    <span class="shape conflict${item.subjectAs(hotline.api.view.FlightViews.Conflict.class).arranged() ? " arranged" : ""}">${AlarmShapes.renderShape("p2")}</span>
     <h3><a href="/?view=map&amp;select=${selection}" data-select="${selection}">${ItemCard.title(page, item)}</a></h3>
   @elseif(brief)
     <span class="shape">${AlarmShapes.renderShape("p4")}</span>
@@ -55,7 +55,7 @@
         !{var form = Form.forAction(page, "/act/todo/accept").withFields("item", "joined");}
         @template.part.form(form, css = "accept", body = @`
           @if(!entry.joinedKeys().isEmpty())@template.part.hidden(form, "joined", entry.joinedKeys())@endif
-          @template.part.button(form, "item", item.key(), label = @`${page.text(several ? "todo.flood.accept" : item.isRing() ? "call.silence" : "todo.seen")} <kbd>F2</kbd>`)
+          @template.part.button(form, "item", item.key(), label = @`${page.text(several ? "todo.flood.accept" : item.isRing() ? "call.silence" : item.kind() == ItemKind.ARRANGEMENT_FOR_PILOT ? "pilot.told" : "todo.seen")} <kbd>F2</kbd>`)
         `)
       @endif
     @endif

@@ -28,8 +28,8 @@
     @if(section.countedConflicts() > 0)
       <li class="item p4 counted" data-key="counted">
         <span class="shape">${AlarmShapes.renderShape("p4")}</span>
-        <h3><a href="/flights">${page.text(kind == TodoSection.NEXT ? "todo.conflicts.more" : "todo.conflicts.later", section.countedConflicts())}</a></h3>
-        @if(kind != TodoSection.WAITING)<div class="do"><a href="/plan">${page.text("todo.conflicts.plan")}</a></div>@endif
+        <h3><a href="/flights">${page.text(kind == TodoSection.NEXT || kind == TodoSection.ARRANGED ? "todo.conflicts.more" : "todo.conflicts.later", section.countedConflicts())}</a></h3>
+        @if(kind != TodoSection.WAITING && kind != TodoSection.ARRANGED)<div class="do"><a href="/plan">${page.text("todo.conflicts.plan")}</a></div>@endif
       </li>
     @endif
   </ol>

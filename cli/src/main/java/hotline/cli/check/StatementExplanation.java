@@ -134,6 +134,8 @@ public record StatementExplanation(List<NamedValue> fields, @Nullable String fau
     return switch (MessageMeaning.of(message)) {
       case MessageMeaning.KeepOut _ -> Optional.of("a keep-out");
       case MessageMeaning.Lifting _ -> Optional.of("a lifting");
+      case MessageMeaning.ArrangementProposal _ -> Optional.of("the proposal of an arrangement");
+      case MessageMeaning.ArrangementEnd _ -> Optional.of("the end of an arrangement");
       default ->
           message
               .text()

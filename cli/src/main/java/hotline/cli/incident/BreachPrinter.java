@@ -125,11 +125,34 @@ final class BreachPrinter {
         .column("WITHDRAWN", each -> QuantityText.formatCount(each.breachesWithdrawn()))
         .print(output, "No weeks.");
     output.printLine("");
+    printOutcomes(output, figures.weeks());
     Table.of(figures.places())
         .column("PLACE", each -> each.place())
         .column("PARTY", each -> each.party())
         .column("NOTICES", each -> QuantityText.formatCount(each.notices()))
         .column("BREACHES", each -> QuantityText.formatCount(each.breachesClaimed()))
         .print(output, "No places.");
+  }
+
+  private static void printOutcomes(Output output, List<StatisticViews.WeekCount> weeks) {
+    Table table =
+        new Table(
+            "WEEK", "PARTY", "ACTIVATED", "WILCO", "UNABLE", "ARRANGED", "OVERTAKEN", "DISPUTES");
+    for (StatisticViews.WeekCount week : weeks) {
+      StatisticViews.FlightOutcomes flown = week.flown();
+      if (flown != null) {
+        table.addRow(
+            week.week(),
+            week.party(),
+            QuantityText.formatCount(flown.activated()),
+            QuantityText.formatCount(flown.wilco()),
+            QuantityText.formatCount(flown.unable()),
+            QuantityText.formatCount(flown.arranged()),
+            QuantityText.formatCount(flown.overtaken()),
+            QuantityText.formatCount(flown.disputes()));
+      }
+    }
+    output.printTable(table, "No figures for conflicts.");
+    output.printLine("");
   }
 }

@@ -6,10 +6,14 @@ import hotline.api.query.IfRecordOpen;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
+import hotline.api.view.ArrangementViews.Arrangement;
+import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.ArrangementViews.PilotReminder;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.NoticeStatus;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -34,15 +39,39 @@ final class ConflictItems {
   static List<TodoItem> of(RuleContext context) {
     boolean restoring = isRestoring(context);
     Map<String, Sentence> titlesByFlight = new HashMap<>();
-    return context.api().conflicts().conflicts(false).stream()
-        .filter(conflict -> conflict.overlapEnd().isAfter(context.now()))
-        .map(conflict ->
-            toItem(
-                context,
-                conflict,
-                titlesByFlight.computeIfAbsent(conflict.ownEntity(), _ -> title(context, conflict)),
-                restoring))
-        .toList();
+    List<TodoItem> items = new ArrayList<>();
+    for (Conflict each : context.api().conflicts().conflicts(false)) {
+      if (each.overlapEnd().isAfter(context.now())) {
+        Sentence title =
+            titlesByFlight.computeIfAbsent(each.ownEntity(), _ -> title(context, each));
+        items.add(toItem(context, each, title, restoring));
+        reminderOf(context, each).ifPresent(items::add);
+      }
+    }
+    return items;
+  }
+
+  /** Returns the reminder to tell a pilot, which is a card once the flight is about to leave. */
+  private static Optional<TodoItem> reminderOf(RuleContext context, Conflict conflict) {
+    Arrangement arrangement = conflict.arrangement();
+    if (arrangement == null || !conflict.arranged()) {
+      return Optional.empty();
+    }
+    Optional<FlightViews.Notice> flight = ownFlight(context, conflict);
+    String name = nameOf(flight, conflict);
+    boolean canWait =
+        flight
+            .filter(each ->
+                each.state() == NoticeStatus.ACCEPTED
+                    && !TodoSection.isImminent(each.start(), context.now()))
+            .isPresent();
+    return Optional.of(
+        TodoItem.of(
+                ItemKind.ARRANGEMENT_FOR_PILOT,
+                "arrangement:" + arrangement.id(),
+                new PilotReminder(conflict.ownEntity(), name, arrangement),
+                Sentence.of("pilot.tell.name", new TitleNames.Identifier(name)))
+            .inSection(canWait ? TodoSection.LATER : TodoSection.ACT_NOW));
   }
 
   /** Returns whether the conflicts are being rebuilt, so that the absence of one proves nothing. */
@@ -57,6 +86,9 @@ final class ConflictItems {
 
   /** Returns whether this party, rather than the other one, has to take the next step. */
   private static boolean isForThisParty(Conflict conflict) {
+    if (conflict.awaitsOurAgreement() || conflict.arranged()) {
+      return conflict.awaitsOurAgreement();
+    }
     return conflict.unresolvable()
         || conflict.offersMoveToThisParty()
         || (!conflict.toMove().equals(conflict.otherParty())
@@ -66,12 +98,17 @@ final class ConflictItems {
   private static TodoItem toItem(
       RuleContext context, Conflict conflict, Sentence title, boolean restoring) {
     boolean soon = TodoSection.isImminent(conflict.overlapStart(), context.now());
-    boolean due =
-        !conflict.quiet()
-            && !(restoring && conflict.certainty() == Certainty.POSSIBLE)
+    Optional<String> news = arrangementNews(conflict);
+    boolean asksForMove =
+        !conflict.arranged()
+            && !conflict.quiet()
             && (soon || conflict.toBeAnsweredHere() || conflict.offersMoveToThisParty());
+    boolean due =
+        (asksForMove || news.isPresent())
+            && !(restoring && conflict.certainty() == Certainty.POSSIBLE);
     String stage = conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name();
     TodoSection distant = isForThisParty(conflict) ? TodoSection.LATER : TodoSection.WAITING;
+    TodoSection section = soon || conflict.awaitsOurAgreement() ? TodoSection.NEXT : distant;
     return TodoItem.of(
             due ? ItemKind.CONFLICT : ItemKind.DISTANT_CONFLICT,
             "conflict:"
@@ -81,21 +118,53 @@ final class ConflictItems {
                 + "-"
                 + conflict.overlapStart()
                 + "-"
-                + soon,
+                + soon
+                + news.orElse(""),
             conflict,
             title)
         .withTime(conflict.overlapStart())
         .withStatement(conflict.conflictMessageIdForThisParty())
-        .inSection(soon ? TodoSection.NEXT : distant);
+        .inSection(conflict.arranged() && !due ? TodoSection.ARRANGED : section);
+  }
+
+  /**
+   * Identifies what the officer has to learn about an arrangement: that one is proposed, that ours
+   * was declined, or that it no longer holds. The result becomes a part of the item's key.
+   */
+  private static Optional<String> arrangementNews(Conflict conflict) {
+    Arrangement proposal = conflict.proposal();
+    Arrangement agreed = conflict.arrangement();
+    boolean isDeclined =
+        proposal != null
+            && proposal.state() == ArrangementState.DECLINED
+            && !proposal.proposedBy().equals(conflict.otherParty())
+            && !conflict.arranged();
+    boolean isBroken =
+        agreed != null
+            && !conflict.arranged()
+            && (agreed.endedBy() == null || conflict.otherParty().equals(agreed.endedBy()));
+    String news =
+        (proposal != null && (isDeclined || conflict.awaitsOurAgreement())
+                ? "-" + proposal.id()
+                : "")
+            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "");
+    return Optional.of(news).filter(each -> !each.isEmpty());
   }
 
   private static Sentence title(RuleContext context, Conflict conflict) {
-    String name =
-        IfRecordOpen.queryOrEmpty(() -> context.api().notices().notice(conflict.ownEntity()))
-            .map(FlightViews.Notice::label)
-            .filter(label -> !label.isBlank())
-            .orElse(conflict.ownReference());
-    return Sentence.of("todo.conflict", new TitleNames.Identifier(name));
+    return Sentence.of(
+        "todo.conflict", new TitleNames.Identifier(nameOf(ownFlight(context, conflict), conflict)));
+  }
+
+  private static Optional<FlightViews.Notice> ownFlight(RuleContext context, Conflict conflict) {
+    return IfRecordOpen.queryOrEmpty(() -> context.api().notices().notice(conflict.ownEntity()));
+  }
+
+  private static String nameOf(Optional<FlightViews.Notice> flight, Conflict conflict) {
+    return flight
+        .map(FlightViews.Notice::label)
+        .filter(label -> !label.isBlank())
+        .orElse(conflict.ownReference());
   }
 
   /**

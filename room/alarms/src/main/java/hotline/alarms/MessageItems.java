@@ -3,6 +3,7 @@ package hotline.alarms;
 import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.alarm.WarningKind;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.Rank;
@@ -16,11 +17,15 @@ import hotline.api.view.OpenItems.Flood;
 import hotline.api.view.OpenItems.FloodStage;
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Creates the to-do items for messages: alarms, STOPs in effect, questions and unread texts. */
 public final class MessageItems {
+  private static final int EXAMINED_FLOOD_SIZE_MAX = 200;
+
   private MessageItems() {}
 
   /**
@@ -41,6 +46,34 @@ public final class MessageItems {
                 .filter(flood -> !isFloodOfSettledKeepOuts(flood))
                 .map(flood -> toFloodItem(context, flood)))
         .toList();
+  }
+
+  /** Returns the items for routine messages, except those that a conflict's card shows. */
+  static List<TodoItem> ofRoutine(RuleContext context) {
+    List<TodoItem> items = of(context, each -> !each.urgent());
+    if (items.stream()
+        .allMatch(each -> each.subjectAs(MessagingViews.Message.class).notices().isEmpty())) {
+      return items;
+    }
+    Set<String> hidden =
+        IfRecordOpen.queryOrEmpty(
+                () -> Optional.of(context.api().conflicts().proposalsShownOnConflicts()))
+            .orElse(Set.of());
+    return items.stream().filter(item -> !isCoveredBy(hidden, context, item)).toList();
+  }
+
+  /** Returns whether an item's message, or every message of its flood, has one of the given ids. */
+  private static boolean isCoveredBy(Set<String> ids, RuleContext context, TodoItem item) {
+    Flood flood = item.flood();
+    return ids.contains(item.subjectAs(MessagingViews.Message.class).id())
+        && (flood == null
+            || (flood.count() <= EXAMINED_FLOOD_SIZE_MAX
+                && context
+                    .api()
+                    .messages()
+                    .floodMessages(flood.key(), 0, EXAMINED_FLOOD_SIZE_MAX)
+                    .stream()
+                    .allMatch(each -> ids.contains(each.id()))));
   }
 
   private static boolean isFloodOfSettledKeepOuts(Flood flood) {

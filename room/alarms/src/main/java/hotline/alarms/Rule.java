@@ -54,7 +54,7 @@ enum Rule {
     return switch (this) {
       case INCOMING_MESSAGES -> MessageItems.of(context, each -> each.urgent() && !each.own());
       case OWN_MESSAGES -> MessageItems.of(context, each -> each.urgent() && each.own());
-      case ROUTINE_MESSAGES -> MessageItems.of(context, each -> !each.urgent());
+      case ROUTINE_MESSAGES -> MessageItems.ofRoutine(context);
       case KEEP_OUTS -> KeepOutItems.of(context);
       case CALLS -> CallItems.of(context);
       case UNRECORDED -> UnrecordedItems.of(context);

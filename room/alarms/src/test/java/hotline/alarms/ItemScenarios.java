@@ -15,6 +15,7 @@ import hotline.api.query.ItemKind;
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews;
@@ -142,6 +143,16 @@ final class ItemScenarios {
               List.of(sample(ProximityViews.Intruder.class, "exact", true)));
       // The page computes a batch from the conflicts, and acknowledges them one by one.
       case CONFLICT, CONFLICT_BATCH -> listing("conflicts", conflict());
+      case ARRANGEMENT_FOR_PILOT ->
+          listing(
+              "conflicts",
+              with(
+                  conflict(),
+                  "arrangement",
+                  sample(
+                      ArrangementViews.Arrangement.class,
+                      "state",
+                      ArrangementViews.ArrangementState.AGREED)));
       case CROSSING_TO_US ->
           listing(
               "crossingCounts",

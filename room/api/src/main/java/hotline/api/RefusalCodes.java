@@ -99,6 +99,7 @@ public final class RefusalCodes {
   public static final String NOT_FOLLOWED = "not-followed";
   public static final String NOT_FOUND = "not-found";
   public static final String NOT_HERE = "not-here";
+  public static final String NOT_ARRANGEABLE = "not-arrangeable";
   public static final String NOT_HOST = "not-host";
   public static final String NOT_KNOWN = "not-known";
   public static final String NOT_LIFTABLE = "not-liftable";

@@ -8,6 +8,7 @@ import hotline.api.access.Rights;
 import hotline.api.auth.PageAct;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.BoundaryRequest;
 import hotline.api.request.CallRequest;
 import hotline.api.request.IncidentRequest;
@@ -220,6 +221,7 @@ final class FormActionHandler {
               .orElse(page);
       case IncidentRequest.AttachTracks _ -> page.replaceFirst("/tracks$", "");
       case PlanRequest.Resolve _ -> "/plan";
+      case ArrangementRequest.Propose _ -> "/";
       case TermsRequest.Sheet sheet -> sheet.after() == null ? FirstSteps.PATH : "/terms";
       default -> page;
     };

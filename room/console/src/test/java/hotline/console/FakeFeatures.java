@@ -24,10 +24,12 @@ import hotline.api.query.TodoApi;
 import hotline.api.query.TrafficApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.request.KeepOutRequest;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.traffic.AlertViews;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -323,5 +325,15 @@ public abstract class FakeFeatures
   @Override
   public Optional<AlertViews.Detail> loggedAlert(long number) {
     return Optional.empty();
+  }
+
+  @Override
+  public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<String> proposalsShownOnConflicts() {
+    return Set.of();
   }
 }

@@ -3,6 +3,7 @@ package hotline.console;
 import hotline.api.query.LineQueries;
 import hotline.api.query.Past;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
@@ -16,6 +17,7 @@ import hotline.api.view.casefile.WorkingGroupViews;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The sample line at a past instant. It omits the notices, messages and offers that came later. */
 record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
@@ -281,5 +283,15 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
   @Override
   public LineQueries.ThirdPartyQueries thirdPartiesAndObservers() {
     return this;
+  }
+
+  @Override
+  public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Set<String> proposalsShownOnConflicts() {
+    return Set.of();
   }
 }

@@ -74,6 +74,8 @@ final class SampleConflicts {
             ? null
             : new SeparationMinima(9_260_000, 1_000, Sentence.of("minima.values", "5 NM", 1_000)),
         false,
-        false);
+        false,
+        null,
+        null);
   }
 }

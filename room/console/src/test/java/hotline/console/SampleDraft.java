@@ -80,7 +80,9 @@ final class SampleDraft {
         false,
         null,
         false,
-        false);
+        false,
+        null,
+        null);
   }
 
   /** Returns an own notice as other parties see it. */

@@ -343,7 +343,9 @@ public final class Samples {
         false,
         null,
         false,
-        false);
+        false,
+        null,
+        null);
   }
 
   static TermsViews.Terms terms(long number, String state, List<String> signedBy, String margin) {

@@ -50,6 +50,16 @@ public sealed interface MessageMeaning {
   record CallEnd(StatementId call, String reason, Map<String, String> sealsByParty)
       implements MessageMeaning {}
 
+  /**
+   * A QUERY that proposes an arrangement to {@code party}. It counts only if its sender and that
+   * party own the flights that it assigns to them.
+   */
+  record ArrangementProposal(Arrangement arrangement, String party) implements MessageMeaning {}
+
+  /** A message that ends an arrangement. It counts only if one of its two parties has sent it. */
+  record ArrangementEnd(StatementId proposal, Arrangement.EndReason reason)
+      implements MessageMeaning {}
+
   /** Returns whether this message starts or ends a voice call. */
   default boolean isCallSignal() {
     return this instanceof CallRing || this instanceof CallEnd;
@@ -68,12 +78,18 @@ public sealed interface MessageMeaning {
     return KeepOutText.parse(message);
   }
 
+  /** Returns the meaning of a message that proposes or ends an arrangement. */
+  static Optional<MessageMeaning> aboutArrangement(MessageBody.Message message) {
+    return ArrangementText.parse(message);
+  }
+
   /** Determines the meaning of a message from its kind and text. */
   static MessageMeaning of(MessageBody.Message message) {
     return LiftText.parseLiftedMessageId(message)
         .<MessageMeaning>map(Lifting::new)
         .or(() -> CallText.parse(message))
         .or(() -> keepOutOf(message))
+        .or(() -> aboutArrangement(message))
         .orElseGet(() -> new Plain(message.kind()));
   }
 }

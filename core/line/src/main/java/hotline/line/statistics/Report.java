@@ -11,18 +11,21 @@ import java.util.List;
  * @param answers the answer times by kind of message and addressed party, over the whole range
  * @param answersByWeek the answer times for each week
  * @param checks the line checks by week and party
+ * @param conflicts the answers to conflicts, and the disputes, by week and party
  */
 public record Report(
     long asOfUs,
     List<Activity> activities,
     List<Answers> answers,
     List<WeeklyAnswers> answersByWeek,
-    List<Checks> checks) {
+    List<Checks> checks,
+    List<Conflicts> conflicts) {
   public Report {
     activities = List.copyOf(activities);
     answers = List.copyOf(answers);
     answersByWeek = List.copyOf(answersByWeek);
     checks = List.copyOf(checks);
+    conflicts = List.copyOf(conflicts);
   }
 
   /**
@@ -56,6 +59,23 @@ public record Report(
    *     answer
    */
   public record Checks(Week week, String party, long proven, long missed) {}
+
+  /**
+   * How a party has answered the conflicts of its flights of one week. Each pair of flights counts
+   * once, with its latest result.
+   *
+   * @param arranged the pairs for which a proposal of either party was answered AFFIRM in time
+   * @param overtaken the pairs for which an amendment has overtaken an unanswered request to move
+   * @param disputes the disputes of its flights, counting each flight once for each disputing party
+   */
+  public record Conflicts(
+      Week week,
+      String party,
+      long wilco,
+      long unable,
+      long arranged,
+      long overtaken,
+      long disputes) {}
 
   /** Returns a party's counts, summed over all weeks and places. */
   public PartyCounts totalCountsOf(String party) {

@@ -4,7 +4,6 @@ import hotline.line.Outcome;
 import hotline.line.agreement.ChainEffect;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.body.BreachBody;
-import hotline.line.body.Kind;
 import hotline.line.body.NoticeState;
 import hotline.line.casefile.breach.Breach;
 import hotline.line.casefile.breach.BreachEffect;
@@ -27,9 +26,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the statistics of a line from its record: notices, flights, breaches, answer times and
- * line checks. Every node gets the same figures, and each entry takes constant time. This class is
- * not thread-safe.
+ * Computes the statistics of a line from its record: notices, flights, conflicts, breaches, answer
+ * times and line checks. Every node gets the same figures, and each entry takes constant time. This
+ * class is not thread-safe.
  *
  * <p>Weeks more than a year before or twenty years after the founding of the line are merged into
  * {@link Week#OUT_OF_RANGE}, so that a wrong clock cannot make the statistics grow without limit.
@@ -38,6 +37,7 @@ public final class Statistics {
   private final AnswerStatistics answerStatistics = new AnswerStatistics();
   private final LineCheckStatistics lineCheckStatistics = new LineCheckStatistics();
   private final ActivityStatistics activityStatistics = new ActivityStatistics();
+  private final ConflictStatistics conflictStatistics = new ConflictStatistics();
   private CountedWeeks countedWeeks = new CountedWeeks(0, 0);
   private @Nullable Mode lineMode;
   private @Nullable Terms terms;
@@ -118,6 +118,9 @@ public final class Statistics {
   private void countEffect(NoticeEffect effect) {
     switch (effect) {
       case NoticeEffect.Declared(Notice notice) -> {
+        if (notice.mode() == lineMode) {
+          conflictStatistics.onDeclared(notice, countedWeeks);
+        }
         if (notice.version() == 1 && notice.mode() == lineMode && terms != null) {
           activityStatistics.countDeclaredNotice(
               notice,
@@ -132,11 +135,15 @@ public final class Statistics {
           activityStatistics.countActivatedFlight(moved.entity());
         }
       }
-      case NoticeEffect.Ended ended -> activityStatistics.forgetEndedNotice(ended.entity());
+      case NoticeEffect.Ended ended -> {
+        activityStatistics.forgetEndedNotice(ended.entity());
+        conflictStatistics.onEnded(ended.entity());
+      }
+      case NoticeEffect.Disputed disputed ->
+          conflictStatistics.onDisputed(disputed.entity(), disputed.dispute().party());
       case NoticeEffect.NoticeMeets _,
           NoticeEffect.NextCounts _,
-          NoticeEffect.MovedWhileSuspended _,
-          NoticeEffect.Disputed _ -> {}
+          NoticeEffect.MovedWhileSuspended _ -> {}
     }
   }
 
@@ -144,14 +151,19 @@ public final class Statistics {
     switch (effect) {
       case MessageEffect.MessageArrived(LineMessage message) -> {
         // Messages that lift a STOP, or that start or end a voice call, are sent as WARNINGs, but
-        // are not counted as warnings. A keep-out counts as a STOP, as it does at older nodes.
+        // are not counted as warnings. Keep-outs and arrangements count by kind, as at older nodes.
+        MessageMeaning meaning = message.meaning();
         if (message.mode() == lineMode
-            && (message.kind() == Kind.STOP || message.meaning() instanceof MessageMeaning.Plain)) {
+            && !meaning.isCallSignal()
+            && meaning.liftedMessageId().isEmpty()) {
           answerStatistics.countRecordedMessage(message, countedWeeks);
+          conflictStatistics.onMessage(message);
         }
       }
-      case MessageEffect.DeliveryChanged changed ->
-          answerStatistics.countFinalAnswer(changed.message(), changed.delivery());
+      case MessageEffect.DeliveryChanged changed -> {
+        answerStatistics.countFinalAnswer(changed.message(), changed.delivery());
+        conflictStatistics.onDeliveryChanged(changed.message(), changed.delivery());
+      }
       case MessageEffect.LineProven proven -> {
         if (answerStatistics.isMessageTracked(proven.check())) {
           lineCheckStatistics.onCheckAnswered(proven.party(), proven.timeUs(), countedWeeks);
@@ -195,7 +207,8 @@ public final class Statistics {
         activityStatistics.report(firstWeek, lastWeek),
         answerStatistics.reportOverall(firstWeek, lastWeek),
         answerStatistics.reportByWeek(firstWeek, lastWeek),
-        lineCheckStatistics.report(firstWeek, lastWeek, asOfUs, countedWeeks));
+        lineCheckStatistics.report(firstWeek, lastWeek, asOfUs, countedWeeks),
+        conflictStatistics.report(firstWeek, lastWeek));
   }
 
   /** Returns the statistics for all weeks. */

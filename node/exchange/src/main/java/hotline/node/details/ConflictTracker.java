@@ -131,6 +131,10 @@ public final class ConflictTracker {
   private final Map<NoticePair, PairState> pairStates = new LinkedHashMap<>();
 
   private final Map<EntityId, Set<NoticePair>> pairsByNotice = new HashMap<>();
+
+  /** The pairs for which some of the other party's nearby volumes are still unknown. */
+  private final Set<NoticePair> partlyComparedPairs = new HashSet<>();
+
   private final NearestPairs nearestPairs = new NearestPairs(this::hasHadExactConflict);
 
   /** The CONFLICT messages that have been sent about each pair of notice versions. */
@@ -311,6 +315,7 @@ public final class ConflictTracker {
 
   private void removePair(NoticePair pair) {
     pairStates.remove(pair);
+    partlyComparedPairs.remove(pair);
     for (EntityId entity : List.of(pair.own(), pair.other())) {
       Set<NoticePair> pairs = pairsByNotice.get(entity);
       if (pairs != null && pairs.remove(pair) && pairs.isEmpty()) {
@@ -338,6 +343,20 @@ public final class ConflictTracker {
     pairStates.put(pair, after);
     pairStateListener.accept(after);
     return Optional.of(after);
+  }
+
+  /** Notes whether all nearby volumes of a pair are known, and returns whether that is news. */
+  synchronized boolean setFullyCompared(NoticePair pair, boolean isFullyCompared) {
+    return isFullyCompared
+        ? partlyComparedPairs.remove(pair)
+        : pairStates.containsKey(pair) && partlyComparedPairs.add(pair);
+  }
+
+  /** Returns whether a pair is an exact conflict to which no undisclosed volume can add. */
+  public synchronized boolean isFullyKnownConflict(PairState pairState) {
+    return pairState.assessment() instanceof ConflictAssessment.Exact
+        && pairState.equals(pairStates.get(pairState.pair()))
+        && !partlyComparedPairs.contains(pairState.pair());
   }
 
   /** Replaces the set of flights whose aircraft are tracked away from their declared paths. */

@@ -101,6 +101,10 @@ final class PairComparison {
         surroundingsIndex.surroundingsOf(own.notice(), own.extents(), currentTerms);
     List<Extent> unanswered =
         detailExchange.unansweredExtents(ownSurroundings, other, currentTerms);
+    if (conflictTracker.setFullyCompared(pair, unanswered.isEmpty())
+        && pairState.assessment() instanceof ConflictAssessment.Exact) {
+      pairStateListener.accept(pairState);
+    }
     if (unanswered.isEmpty()) {
       updateAssessmentIfChanged(
           pairState,

@@ -94,7 +94,7 @@ final class RecordServices {
             sealedFiles);
     messageViews =
         new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
-    conflicts = new ConflictViews(context, conflictTracker, messageViews);
+    conflicts = new ConflictViews(context, store, conflictTracker, messageViews);
     disclosures = new DisclosureService(store, notices, context.clock());
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());

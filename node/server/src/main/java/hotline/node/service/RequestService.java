@@ -3,6 +3,7 @@ package hotline.node.service;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.BoundaryRequest;
 import hotline.api.request.BreachRequest;
 import hotline.api.request.CallRequest;
@@ -60,6 +61,7 @@ import hotline.node.service.message.MessageService;
 import hotline.node.service.message.PeerClocks;
 import hotline.node.service.message.PhraseReviews;
 import hotline.node.service.message.PostMonitor;
+import hotline.node.service.notice.ArrangementService;
 import hotline.node.service.notice.AsFlownAmendments;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
@@ -129,6 +131,7 @@ public final class RequestService implements Closeable {
   private final AsFlownAmendments asFlown;
   private final LocalShifts localShifts;
   private final OwnMeetings ownMeetings;
+  private final ArrangementService arrangements;
   final PlanService planner;
   final OutlookService outlooks;
   final RunningTasks runningTasks;
@@ -218,6 +221,7 @@ public final class RequestService implements Closeable {
 
     localShifts = new LocalShifts(context, store, flown);
     ownMeetings = new OwnMeetings(context, store, services.notices, flown);
+    arrangements = new ArrangementService(context, store, services.conflicts, messages);
     asFlown = new AsFlownAmendments(context, store, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
@@ -416,6 +420,7 @@ public final class RequestService implements Closeable {
     }
     return switch (request) {
       case AlertRequest alert -> watch.alerts.submit(alert, watch.conformance);
+      case ArrangementRequest arrangement -> arrangements.submit(arrangement);
       case BoundaryRequest boundary -> watch.boundaries.submit(boundary);
       case BreachRequest breach -> services.breachService.submit(breach);
       case CallRequest _ -> throw new IllegalArgumentException("NodeApi executes calls");

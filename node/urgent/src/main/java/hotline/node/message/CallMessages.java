@@ -27,7 +27,11 @@ public final class CallMessages {
           Optional.of(new CallLink(message.id().toString(), CallPart.RING));
       case MessageMeaning.CallEnd end ->
           Optional.of(new CallLink(end.call().toString(), CallPart.END));
-      case MessageMeaning.Plain _, MessageMeaning.KeepOut _, MessageMeaning.Lifting _ ->
+      case MessageMeaning.Plain _,
+          MessageMeaning.KeepOut _,
+          MessageMeaning.Lifting _,
+          MessageMeaning.ArrangementProposal _,
+          MessageMeaning.ArrangementEnd _ ->
           summarisedCall(message.body()).map(call -> new CallLink(call, CallPart.SUMMARY));
     };
   }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the view of a message: its content, its delivery and the state of its alarm. */
@@ -114,7 +115,10 @@ public final class MessageViewBuilder {
             messageFinder.findMessageLiftedBy(message).map(StatementId::toString).orElse(null),
             liftedAt,
             message.addresseesWithLeastProgress(),
-            body.displayNotes(message.signedAtUs()),
+            Stream.concat(
+                    body.displayNotes(message.signedAtUs()).stream(),
+                    ArrangementWording.noteOn(body).stream())
+                .toList(),
             CallMessages.linkOf(message).orElse(null),
             answerDeadlineOfStop(message, terms),
             StandingStops.keepOutOf(message)

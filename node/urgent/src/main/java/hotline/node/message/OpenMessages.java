@@ -1,6 +1,7 @@
 package hotline.node.message;
 
 import hotline.api.view.OpenItems.FloodStage;
+import hotline.line.arrangement.ArrangementLog;
 import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
@@ -134,6 +135,18 @@ public final class OpenMessages {
   }
 
   /**
+   * Returns whether a routine message about an arrangement is settled. Its conflict shows the
+   * outcome, so only another party's proposal can be open, and only until it lapses.
+   */
+  private boolean isLeftToItsConflict(MessageStatus message) {
+    return message.lane() == Lane.ROUTINE
+        && MessageMeaning.aboutArrangement(message.body()).isPresent()
+        && (message.body().kind() != Kind.QUERY
+            || message.party().equals(sources.party())
+            || nowUs > ArrangementLog.Proposal.lapseTimeUs(message.signedAtUs()));
+  }
+
+  /**
    * Returns the key of the ledger's group for a keep-out that has been replaced. It remains open
    * until it is lifted, but its group is never listed.
    */
@@ -229,6 +242,9 @@ public final class OpenMessages {
   }
 
   private boolean needsAttention(MessageStatus message) {
+    if (isLeftToItsConflict(message)) {
+      return false;
+    }
     boolean own = message.party().equals(sources.party());
     List<MessageStatus.PartyProgress> steps = progressRelevantToOwnParty(message);
     if (steps.isEmpty() || CallMessages.isSignal(message) || accompaniesLifting(message)) {

@@ -154,6 +154,11 @@ final class SampleRequestBodies {
               """),
           Map.entry("post-evidence-bytes", "bytes"),
           Map.entry("post-stick", "file"),
+          Map.entry("post-arrangements-agree", ""),
+          Map.entry("post-arrangements-decline", ""),
+          Map.entry("post-arrangements-end", ""),
+          Map.entry(
+              "post-conflicts-arrangement", "{\"separation\": \"WORDS\", \"words\": \"West.\"}"),
           Map.entry("post-import", "file"),
           Map.entry("post-import-remember", "{\"file\": \"00\", \"settings\": [\"point-WIL\"]}"),
           Map.entry("post-points", "{\"name\": \"WIL\", \"position\": \"47N 8E\"}"),

@@ -2,6 +2,7 @@ package hotline.api.access;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.BoundaryRequest;
 import hotline.api.request.BreachRequest;
 import hotline.api.request.CallRequest;
@@ -27,6 +28,7 @@ import java.util.List;
 public final class UrgentProfileLimits {
   private static final List<Class<? extends Request>> EXCLUDED_TYPES =
       List.of(
+          ArrangementRequest.class,
           BoundaryRequest.OpenFromEvent.class,
           BreachRequest.class,
           CallRequest.RingParty.class,

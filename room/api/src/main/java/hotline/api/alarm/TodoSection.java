@@ -11,6 +11,8 @@ public enum TodoSection {
   /** Conflicts that begin within 15 minutes. */
   NEXT,
 
+  /** Conflicts for which the officers have agreed how the flights pass. */
+  ARRANGED,
   /** Casework that awaits this party's signature, vote or answer. */
   AWAITING_ANSWER,
   /** Conditions that an officer knows of and that persist, such as a suspension. */

@@ -25,6 +25,7 @@ import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
 import hotline.api.query.GuidanceApi.InstructionGroup;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.UnrecordedStatementApi.Unrecorded;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.BroadViews;
 import hotline.api.view.CallViews.VoiceCall;
@@ -134,8 +135,16 @@ public enum ItemKind {
 
   /** A conflict that is imminent, or that this party has been asked to resolve. */
   CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
-  /** Any other conflict, including one in which only the margins overlap. */
+  /** Any other conflict, including an arranged one, and one in which only the margins overlap. */
   DISTANT_CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MINOR, QUIET, CAUSE_GONE),
+  /** The reminder to pass an arrangement to a pilot. */
+  ARRANGEMENT_FOR_PILOT(
+      ArrangementViews.PilotReminder.class,
+      PagingTopic.CONFLICT,
+      DUE,
+      MAJOR,
+      UNSEEN,
+      ACKNOWLEDGEMENT),
   /** Stands for several sounding conflicts, so that they can be acknowledged together. */
   CONFLICT_BATCH(Void.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** A flight that its party has reported off its plan. This party's own flight is silent. */

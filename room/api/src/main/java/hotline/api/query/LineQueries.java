@@ -1,6 +1,7 @@
 package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessagingViews;
@@ -14,6 +15,7 @@ import hotline.api.view.casefile.WorkingGroupViews;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The query interfaces that make up {@link LineView} and {@link Past}. Each interface covers one
@@ -67,6 +69,18 @@ public interface LineQueries {
         summary = "Conflicts between this party's notices and other parties', soonest first")
     List<FlightViews.Conflict> conflicts(
         @QueryParameter("Include conflicts that have ended") boolean all);
+
+    /** Returns the figures for a proposal, or empty if no exact conflict has that name. */
+    @Query(
+        value = "/conflicts/{conflict}/arrangement",
+        summary = "Figures with which an arrangement can be proposed")
+    Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict);
+
+    /**
+     * Returns the ids of the proposals that need no item of their own, because their conflict shows
+     * them or a later proposal has replaced them.
+     */
+    Set<String> proposalsShownOnConflicts();
   }
 
   interface MessageQueries {

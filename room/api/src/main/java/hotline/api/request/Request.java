@@ -7,6 +7,7 @@ package hotline.api.request;
  */
 public sealed interface Request
     permits AlertRequest,
+        ArrangementRequest,
         BoundaryRequest,
         BreachRequest,
         CallRequest,

@@ -5,6 +5,8 @@ import hotline.airspace.Datum;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
+import hotline.api.view.ArrangementViews.Arrangement;
+import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.api.view.MessagingViews.Delivery;
 import hotline.api.view.traffic.SeparationMinima;
 import hotline.text.Sentence;
@@ -161,6 +163,8 @@ public final class FlightViews {
    *     late by its buffer in time
    * @param quiet whether the conflict does not sound: it is a matter of margins, no party has
    *     answered UNABLE, and neither aircraft is known to have left its path
+   * @param arrangement the latest arrangement that was answered AFFIRM, even if it has ended
+   * @param proposal a later proposal, if there is one
    */
   public record Conflict(
       String reference,
@@ -185,12 +189,31 @@ public final class FlightViews {
       Boolean unresolvable,
       @Nullable SeparationMinima minima,
       Boolean marginsOnly,
-      Boolean quiet) {
+      Boolean quiet,
+      @Nullable Arrangement arrangement,
+      @Nullable Arrangement proposal) {
     /** Treats missing flags as false, because nodes of earlier releases omit them. */
     public Conflict {
       unresolvable = Boolean.TRUE.equals(unresolvable);
       marginsOnly = Boolean.TRUE.equals(marginsOnly);
       quiet = Boolean.TRUE.equals(quiet);
+    }
+
+    /** Returns whether an arrangement is in effect. The conflict is then silent, but not clear. */
+    public boolean arranged() {
+      return arrangement != null && arrangement.state() == ArrangementState.AGREED;
+    }
+
+    /** Returns whether the other party has proposed an arrangement that can be agreed now. */
+    public boolean awaitsOurAgreement() {
+      return proposal != null
+          && proposal.state() == ArrangementState.PROPOSED
+          && proposal.proposedBy().equals(otherParty);
+    }
+
+    /** Returns whether this party has been asked to move, and has not answered. */
+    public boolean asksThisPartyToMove() {
+      return toBeAnsweredHere || (offersMoveToThisParty() && counterMessageId != null);
     }
 
     /** Returns the short name, which is the same for both parties. See {@link ConflictName}. */
@@ -216,7 +239,10 @@ public final class FlightViews {
      * has not yet decided whether to move its own.
      */
     public boolean offersMoveToThisParty() {
-      return state == ConflictState.UNABLE && !unresolvable && toMove.equals(otherParty);
+      return state == ConflictState.UNABLE
+          && !unresolvable
+          && !arranged()
+          && toMove.equals(otherParty);
     }
 
     /**

@@ -137,7 +137,16 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
 
   /** Returns the positions at which the flights' conflicts begin. */
   public List<String> conflictsOf(List<Row> rows) {
-    return marksOf(rows, row -> row.conflicts().stream().map(it -> it.overlapStart()));
+    return marksOf(
+        rows,
+        row -> row.conflicts().stream().filter(it -> !it.arranged()).map(it -> it.overlapStart()));
+  }
+
+  /** Returns the positions at which the arranged conflicts of the flights begin. */
+  public List<String> arrangedConflictsOf(List<Row> rows) {
+    return marksOf(
+        rows,
+        row -> row.conflicts().stream().filter(it -> it.arranged()).map(it -> it.overlapStart()));
   }
 
   /** Returns the positions at which the flights begin to meet other flights of this party. */

@@ -4,6 +4,7 @@ import hotline.api.input.DeclaredPath;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
 import hotline.console.conflict.ConflictText;
 import hotline.console.page.Format;
@@ -28,6 +29,13 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
     Notice own = page.findNotice(conflict.ownEntity()).orElse(null);
     Notice other = page.findNotice(conflict.otherEntity()).orElse(null);
     return own == null || other == null ? null : new ConflictProfile(page, conflict, own, other);
+  }
+
+  /**
+   * Returns whether only this party's aircraft is airborne, so that the other is easier to move.
+   */
+  public boolean isOnlyOursAirborne() {
+    return own.state() != NoticeStatus.ACCEPTED && other.state() == NoticeStatus.ACCEPTED;
   }
 
   public String ownName() {

@@ -179,6 +179,7 @@ public final class ItemCard {
               page,
               Html.empty(),
               page.noticeUrl(item.subjectAs(BoundaryViews.LateCrossing.class).entity()));
+      case ARRANGEMENT_FOR_PILOT -> ofSubject(page, item, "arrangement/pilot", "reminder");
       case CONFLICT_BATCH -> Template.of("todo/conflicts", page);
       case OFF_PLAN_FLIGHT -> ofSubject(page, item, "todo/offPlan", "flight");
       case OWN_AIRCRAFT_LOST,

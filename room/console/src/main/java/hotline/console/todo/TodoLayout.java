@@ -188,7 +188,7 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
   private static int listedConflicts(TodoSection kind, int count) {
     return switch (kind) {
       case ACT_NOW -> count;
-      case NEXT -> Math.min(count, IMMINENT_CONFLICT_ROWS_MAX);
+      case NEXT, ARRANGED -> Math.min(count, IMMINENT_CONFLICT_ROWS_MAX);
       case AWAITING_ANSWER, INFORMATION, WAITING, ONGOING, LATER ->
           count <= DISTANT_CONFLICT_ROWS_MAX ? count : 0;
     };

@@ -36,7 +36,8 @@ import java.util.Set;
  * Sends CONFLICT messages. When two notices conflict, the party whose notice was recorded earlier
  * asks the other party to move, once for each pair of notice versions. Messages that have already
  * been sent are recovered from the record and the outbox, so a restart does not repeat them. While
- * a suspension blocks CONFLICT messages, they are held back until it ends.
+ * a suspension blocks CONFLICT messages, they are held back until it ends. None is sent for an
+ * arranged conflict.
  *
  * <p>Nodes of release 0.2.0 and earlier detect a conflict only where volumes overlap. If the
  * volumes are merely closer than the minima and the earlier party sends nothing, the later party
@@ -70,6 +71,8 @@ final class ConflictMessageSender {
   private final Threads threads;
   private final ConflictTracker conflictTracker;
   private final PrivateStore privateStore;
+  private final Arrangements arrangements;
+  private final ArrangementEndSender endSender;
 
   /** Used only by the thread that calls {@link #sendDueMessages}. */
   private long nextBurstNs;
@@ -104,6 +107,8 @@ final class ConflictMessageSender {
     this.threads = threads;
     this.conflictTracker = conflictTracker;
     this.privateStore = privateStore;
+    arrangements = new Arrangements(context, privateStore, conflictTracker, List::of);
+    endSender = new ArrangementEndSender(context, conflictTracker, arrangements);
     nextBurstNs = threads.nanoTime();
   }
 
@@ -161,8 +166,12 @@ final class ConflictMessageSender {
         : Optional.empty();
   }
 
-  /** Sends every CONFLICT that is due, and returns whether another one will be due shortly. */
+  /**
+   * Sends the ends of broken arrangements and every CONFLICT that is due, and returns whether
+   * another one will be due shortly.
+   */
   boolean sendDueMessages() {
+    endSender.sendDueEndings();
     Optional<Terms> terms = context.terms();
     if (terms.isEmpty() || !context.read(state -> canSendConflictMessage(state, terms.get()))) {
       return false;
@@ -176,7 +185,8 @@ final class ConflictMessageSender {
       if (pairState.hasEnded()
           || !(pairState.assessment() instanceof ConflictAssessment.Exact(Conflict conflict))
           || hasSentConflictMessage(pairState, context.party())
-          || wasConflictMessageRefusedTooOften(pairState)) {
+          || wasConflictMessageRefusedTooOften(pairState)
+          || arrangements.isArranged(pairState)) {
         continue;
       }
       if (!pairState.mustOwnNoticeMove() || hasAnsweredUnable(pairState)) {
@@ -212,7 +222,7 @@ final class ConflictMessageSender {
   }
 
   /** Returns whether a party's final answer to a message is UNABLE. */
-  static boolean isAnsweredUnable(Delivery delivery) {
+  private static boolean isAnsweredUnable(Delivery delivery) {
     return delivery.finalAnswer().filter(answer -> answer.word() == Word.UNABLE).isPresent();
   }
 

@@ -6,7 +6,9 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.api.query.LineQueries;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.ArrangementViews;
 import hotline.api.view.Certainty;
+import hotline.api.view.ConflictName;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
@@ -20,17 +22,24 @@ import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.message.MessageStatus;
 import hotline.node.message.PlaceText;
+import hotline.node.own.PrivateStore;
 import hotline.node.service.common.MinimaText;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.message.MessageViews;
 import hotline.record.statement.StatementId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of conflicts. */
@@ -45,6 +54,9 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   private final ViewContext context;
   private final ConflictTracker conflictTracker;
   private final MessageViews messageViews;
+  private final PrivateStore store;
+  private final ArrangementViewBuilder arrangementViews;
+  final Arrangements arrangements;
 
   /** Describing a place takes several geodesics, and every update of a page lists all conflicts. */
   private final Map<PlaceKey, FlightViews.Place> describedPlaces =
@@ -53,10 +65,18 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   private record PlaceKey(Position position, Optional<Long> termsNumber) {}
 
   public ConflictViews(
-      ViewContext context, ConflictTracker conflictTracker, MessageViews messageViews) {
+      ViewContext context,
+      PrivateStore store,
+      ConflictTracker conflictTracker,
+      MessageViews messageViews) {
     this.context = context;
     this.conflictTracker = conflictTracker;
     this.messageViews = messageViews;
+    this.store = store;
+    arrangementViews = new ArrangementViewBuilder(context);
+    arrangements =
+        new Arrangements(
+            context, store, conflictTracker, messageViews::unrecordedArrangementEndings);
   }
 
   @Override
@@ -71,6 +91,62 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
     }
     views.sort(SOONEST_FIRST);
     return views;
+  }
+
+  @Override
+  public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
+    PairState pair = findOpenPair(conflict).orElse(null);
+    if (pair == null) {
+      return Optional.empty();
+    }
+    try {
+      boolean isBroad = store.ownAirspace(pair.own()).isBroad();
+      return arrangements.checkOf(pair).map(check -> arrangementViews.toDraft(check, isBroad));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read the volumes of a flight", e);
+    }
+  }
+
+  @Override
+  public Set<String> proposalsShownOnConflicts() {
+    Set<StatementId> ids = new HashSet<>();
+    for (PairState pair : openPairs()) {
+      arrangements.proposalsFor(pair).forEach(each -> ids.add(each.message().id()));
+      arrangements
+          .proposalOf(pair)
+          .filter(each -> each.state() == ArrangementViews.ArrangementState.UNFIT)
+          .ifPresent(each -> ids.remove(each.proposal().message().id()));
+    }
+    return ids.stream().map(StatementId::toString).collect(Collectors.toSet());
+  }
+
+  public ArrangedFlights arrangedFlights() {
+    return new ArrangedFlights(conflictTracker, arrangements, arrangementViews);
+  }
+
+  List<PairState> openPairs() {
+    return conflictTracker.allPairStates().stream()
+        .filter(ConflictTracker::mayStillConflict)
+        .toList();
+  }
+
+  /**
+   * Finds the only open conflict that has a name or a reference. An amendment can reverse the two
+   * halves of a reference, so both orders are accepted.
+   */
+  Optional<PairState> findOpenPair(String typed) {
+    List<PairState> named =
+        openPairs().stream()
+            .filter(each ->
+                Stream.of(
+                        conflictReference(each.own(), each.other(), true),
+                        conflictReference(each.own(), each.other(), false),
+                        ConflictName.of(
+                            NoticeText.shortReference(each.own().entity()),
+                            NoticeText.shortReference(each.other().entity())))
+                    .anyMatch(typed.strip()::equalsIgnoreCase))
+            .toList();
+    return named.size() == 1 ? Optional.of(named.getFirst()) : Optional.empty();
   }
 
   /** Builds the view of a conflict with a notice that this party has not declared yet. */
@@ -174,6 +250,10 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
                 .stream()
                 .filter(this::isMessageVisibleAtViewTime)
                 .toList();
+    Optional<PairState> declared = Optional.of(pairState).filter(this::isDeclared);
+    Optional<Arrangements.Status> agreed = declared.flatMap(arrangements::arrangementOf);
+    boolean isArranged =
+        agreed.filter(each -> each.state() == ArrangementViews.ArrangementState.AGREED).isPresent();
     return new FlightViews.Conflict(
         conflictReference(pairState),
         pairState.own().entity().hex(),
@@ -192,7 +272,11 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         closestApproach == null ? null : closestApproach.horizontalMm(),
         closestApproach == null ? null : closestApproach.verticalFeet(),
         id.map(StatementId::toString).orElse(null),
-        isOpen && partyToMove.equals(context.party()) && id.isPresent() && answer.isEmpty(),
+        isOpen
+            && !isArranged
+            && partyToMove.equals(context.party())
+            && id.isPresent()
+            && answer.isEmpty(),
         counterMessageIds.stream().findFirst().map(StatementId::toString).orElse(null),
         counterMessageIds.stream()
             .anyMatch(
@@ -202,7 +286,17 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         marginsOnly
             && state == ConflictState.OPEN
             && isFlownAsDeclared(pairState.own())
-            && isFlownAsDeclared(pairState.other()));
+            && isFlownAsDeclared(pairState.other()),
+        agreed.map(each -> arrangementViews.toView(pairState, each)).orElse(null),
+        declared
+            .flatMap(arrangements::proposalOf)
+            .map(each -> arrangementViews.toView(pairState, each))
+            .orElse(null));
+  }
+
+  /** Returns false for the draft of an amendment, which no arrangement covers. */
+  private boolean isDeclared(PairState pairState) {
+    return context.read(state -> state.notices().findOwningParty(pairState.own())).isPresent();
   }
 
   private boolean isFlownAsDeclared(NoticeRef flight) {

@@ -7,6 +7,7 @@ import hotline.line.Outcome;
 import hotline.line.agreement.TermsEffect;
 import hotline.line.base.EntityId;
 import hotline.line.body.MessageBody;
+import hotline.line.body.Word;
 import hotline.line.key.KeyEffect;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageEffect;
@@ -207,7 +208,12 @@ public final class NoticeFollowUp implements Closeable {
           StatusEffect.StatusChanged _ ->
           true;
       case MessageEffect.DeliveryChanged changed ->
-          ConflictMessageSender.isAnsweredUnable(changed.delivery());
+          changed
+              .delivery()
+              .finalAnswer()
+              .filter(each -> each.word() == Word.UNABLE || each.word() == Word.AFFIRM)
+              .isPresent();
+      case NoticeEffect.Moved moved -> moved.state().isDeviating();
       default -> false;
     };
   }

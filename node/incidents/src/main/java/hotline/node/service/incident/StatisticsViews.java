@@ -12,6 +12,7 @@ import hotline.text.Sentence;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the line's statistics, which are derived solely from the record. */
 public final class StatisticsViews implements LineQueries.StatisticsQueries {
@@ -66,6 +67,10 @@ public final class StatisticsViews implements LineQueries.StatisticsQueries {
       missedLineChecks.merge(key, each.missed(), Long::sum);
       countsByKey.putIfAbsent(key, PartyCounts.NONE);
     }
+    SortedMap<WeekAndParty, Report.Conflicts> conflicts = new TreeMap<>();
+    report
+        .conflicts()
+        .forEach(each -> conflicts.put(new WeekAndParty(each.week(), each.party()), each));
     return countsByKey.entrySet().stream()
         .map(each ->
             new StatisticViews.WeekCount(
@@ -79,8 +84,22 @@ public final class StatisticsViews implements LineQueries.StatisticsQueries {
                 each.getValue().claimed(),
                 each.getValue().accepted(),
                 each.getValue().disputed(),
-                each.getValue().withdrawn()))
+                each.getValue().withdrawn(),
+                toOutcomes(each.getValue().flights(), conflicts.get(each.getKey()))))
         .toList();
+  }
+
+  private static StatisticViews.FlightOutcomes toOutcomes(
+      long activated, Report.@Nullable Conflicts counts) {
+    return counts == null
+        ? new StatisticViews.FlightOutcomes(activated, 0, 0, 0, 0, 0)
+        : new StatisticViews.FlightOutcomes(
+            activated,
+            counts.wilco(),
+            counts.unable(),
+            counts.arranged(),
+            counts.overtaken(),
+            counts.disputes());
   }
 
   private record PlaceAndParty(CountedPlace place, String party)

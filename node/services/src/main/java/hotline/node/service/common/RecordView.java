@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -167,6 +168,11 @@ public final class RecordView {
     return past == null
         ? index < confirmations.confirmedEntryCount()
         : confirmedAt(index).isPresent();
+  }
+
+  /** Returns the index of a recorded statement. */
+  public OptionalLong indexOf(StatementId id) {
+    return record.indexOf(id);
   }
 
   /** Returns whether a statement is in the record. */

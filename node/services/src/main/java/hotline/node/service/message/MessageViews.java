@@ -4,6 +4,7 @@ import hotline.api.query.NodeQueries;
 import hotline.api.view.MessageAlarm;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
+import hotline.line.arrangement.ArrangementLog;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.DiskThread;
@@ -171,6 +172,14 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the endings of arrangements that were sent directly, and are not recorded yet. */
+  public List<ArrangementLog.Ending> unrecordedArrangementEndings() {
+    return messageFinder
+        .findMatchingOrUnrecordedMessages(_ -> false)
+        .flatMap(each -> ArrangementLog.Ending.of(each.body(), each.party(), each.mode()).stream())
+        .toList();
   }
 
   public OpenUrgentMessages urgent() {

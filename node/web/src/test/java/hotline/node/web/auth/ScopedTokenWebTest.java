@@ -210,7 +210,7 @@ class ScopedTokenWebTest {
   }
 
   @Test
-  void warningFromATokenNeitherLiftsAStopNorRingsOrEndsACall() throws Exception {
+  void warningFromATokenCannotLiftAStopRingOrEndACallOrEndAnArrangement() throws Exception {
     String token = createToken("all", TokenScope.values());
     String id = "[" + "4a".repeat(32) + "]";
     String message =
@@ -220,7 +220,8 @@ class ScopedTokenWebTest {
             "LIFTED: our STOP " + id,
             " LIFTED: our STOP " + id + " ",
             "CALL: please answer by voice or telephone.",
-            "CALL ENDED: hung-up " + id)) {
+            "CALL ENDED: hung-up " + id,
+            "ARRANGEMENT ENDED: we no longer keep to it. Tell your pilot. " + id)) {
       assertThat(post(token, "/line/v1/messages", message.formatted("warning", text)).body())
           .as(text)
           .contains("\"token-scope\"");

@@ -45,6 +45,8 @@ public final class StatisticViews {
    *     requires
    * @param missedChecks line checks that were not answered within the interval in the terms
    * @param breachesClaimed breach claims against this party, including those since withdrawn
+   * @param flown how many of the flights were activated, and what became of their conflicts; null
+   *     if the node runs release 0.9.0 or earlier
    */
   public record WeekCount(
       String week,
@@ -57,7 +59,22 @@ public final class StatisticViews {
       long breachesClaimed,
       long breachesAccepted,
       long breachesDisputed,
-      long breachesWithdrawn) {}
+      long breachesWithdrawn,
+      @Nullable FlightOutcomes flown) {}
+
+  /**
+   * What became of one party's flights of one week. Each pair of conflicting flights counts once,
+   * with its latest result.
+   *
+   * @param activated the flights that the party has activated
+   * @param wilco the conflicts that it answered with WILCO
+   * @param unable the conflicts that it answered with UNABLE
+   * @param arranged the conflicts for which a proposal of either party was agreed
+   * @param overtaken the requests to move that an amendment overtook before they were answered
+   * @param disputes the disputes of its flights, counting each flight once for each disputing party
+   */
+  public record FlightOutcomes(
+      long activated, long wilco, long unable, long arranged, long overtaken, long disputes) {}
 
   /**
    * The numbers of one party's notices, and of breach claims against it, in one area. The area is

@@ -1,0 +1,166 @@
+package hotline.node.service.notice;
+
+import hotline.airspace.TimeInterval;
+import hotline.flight.GridBlocks;
+import hotline.line.arrangement.ArrangementCheck;
+import hotline.line.arrangement.ConflictArea;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.message.Arrangement;
+import hotline.line.message.Arrangement.EndReason;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.ViewContext;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares arrangements with the stored volumes of their flights. The results are cached, because
+ * every update of a page lists all conflicts.
+ *
+ * <p>This class is thread-safe.
+ */
+final class ArrangementVerifier {
+
+  private static final int CACHED_RESULTS_MAX = 1_000;
+
+  /** The disclosed volumes of a version are only ever added to, so their number identifies them. */
+  private record Versions(NoticeRef own, NoticeRef other, int disclosedCount, long termsNumber) {}
+
+  private record Question(Arrangement arrangement, Versions versions) {}
+
+  private final ViewContext context;
+  private final PrivateStore store;
+  private final Map<Versions, Optional<ConflictArea>> areas =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
+  private final Map<Question, Optional<EndReason>> verdicts =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
+
+  ArrangementVerifier(ViewContext context, PrivateStore store) {
+    this.context = context;
+    this.store = store;
+  }
+
+  /** Returns the check for two flights, or empty if their known volumes allow no arrangement. */
+  Optional<ArrangementCheck> checkOf(Notice own, Notice other, Terms terms) throws IOException {
+    ArrangementCheck.Flight ours = toFlight(own, declaredVolumes(own.versionRef()));
+    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()));
+    return areaOf(own.versionRef(), other.versionRef(), terms)
+        .map(area -> toCheck(ours, theirs, area, terms));
+  }
+
+  /** Returns why an arrangement does not hold for the present versions of its flights. */
+  Optional<EndReason> findBreak(Arrangement arrangement, Notice own, Notice other, Terms terms)
+      throws IOException {
+    var question =
+        new Question(arrangement, versionsOf(own.versionRef(), other.versionRef(), terms));
+    Optional<Optional<EndReason>> cached = Optional.ofNullable(verdicts.get(question));
+    if (cached.isPresent()) {
+      return cached.get();
+    }
+    Optional<EndReason> verdict = decide(arrangement, own, other, terms);
+    verdicts.put(question, verdict);
+    return verdict;
+  }
+
+  private Optional<EndReason> decide(Arrangement arrangement, Notice own, Notice other, Terms terms)
+      throws IOException {
+    boolean isOurs = arrangement.proposer().entity().equals(own.entity());
+    NoticeRef ownThen = isOurs ? arrangement.proposer() : arrangement.addressee();
+    NoticeRef otherThen = isOurs ? arrangement.addressee() : arrangement.proposer();
+    ConflictArea then = areaOf(ownThen, otherThen, terms).orElse(null);
+    ArrangementCheck now = checkOf(own, other, terms).orElse(null);
+    if (then == null
+        || then.isExceededBy(arrangement.region())
+        || then.findDepartureFrom(arrangement.region()).isPresent()) {
+      return Optional.of(EndReason.DOES_NOT_FIT);
+    }
+    if (!isOnlyRetimed(ownThen, own.versionRef())
+        || !ArrangementCheck.differOnlyInTime(
+            store.exchanges().disclosedVolumes(otherThen),
+            store.exchanges().disclosedVolumes(other.versionRef()))) {
+      return Optional.of(EndReason.AMENDED);
+    }
+    return now == null ? Optional.of(EndReason.DOES_NOT_FIT) : findBreak(arrangement, now);
+  }
+
+  private static Optional<EndReason> findBreak(Arrangement arrangement, ArrangementCheck check) {
+    return check
+        .area()
+        .findDepartureFrom(arrangement.region())
+        .or(() ->
+            check
+                .findFault(arrangement.region(), arrangement.method())
+                .map(_ -> EndReason.DOES_NOT_FIT));
+  }
+
+  /** Returns whether an arrangement would hold if this party's flight declared these volumes. */
+  boolean holdsAfterRetiming(
+      Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
+      throws IOException {
+    var ours = new ArrangementCheck.Flight(own.entity(), retimed, GridBlocks.spanOf(retimed));
+    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()));
+    return ConflictArea.of(retimed, theirs.volumes(), terms.minima())
+        .map(area -> toCheck(ours, theirs, area, terms))
+        .filter(check -> findBreak(arrangement, check).isEmpty())
+        .isPresent();
+  }
+
+  private ArrangementCheck toCheck(
+      ArrangementCheck.Flight own, ArrangementCheck.Flight other, ConflictArea area, Terms terms) {
+    return new ArrangementCheck(
+        own, other, area, terms, context.surface(), context.config().terrain().allowanceFt());
+  }
+
+  /** Compares the flown volumes, because a broad flight can change its route within its blocks. */
+  private boolean isOnlyRetimed(NoticeRef before, NoticeRef after) throws IOException {
+    List<ExactVolume> earlier = store.ownAirspace(before).flown().volumes();
+    List<ExactVolume> later = store.ownAirspace(after).flown().volumes();
+    return before.equals(after)
+        || (earlier.size() == later.size()
+            && ArrangementCheck.differOnlyInTime(byItem(earlier), byItem(later)));
+  }
+
+  private static Map<Integer, ExactVolume> byItem(List<ExactVolume> volumes) {
+    Map<Integer, ExactVolume> byItem = new HashMap<>();
+    volumes.forEach(each -> byItem.put(byItem.size(), each));
+    return byItem;
+  }
+
+  private Optional<ConflictArea> areaOf(NoticeRef own, NoticeRef other, Terms terms)
+      throws IOException {
+    Versions versions = versionsOf(own, other, terms);
+    Optional<Optional<ConflictArea>> cached = Optional.ofNullable(areas.get(versions));
+    if (cached.isPresent()) {
+      return cached.get();
+    }
+    Optional<ConflictArea> area =
+        ConflictArea.of(declaredVolumes(own), disclosedVolumes(other), terms.minima());
+    areas.put(versions, area);
+    return area;
+  }
+
+  private Versions versionsOf(NoticeRef own, NoticeRef other, Terms terms) throws IOException {
+    return new Versions(
+        own, other, store.exchanges().disclosedVolumes(other).size(), terms.number());
+  }
+
+  private List<ExactVolume> declaredVolumes(NoticeRef own) throws IOException {
+    return List.copyOf(store.ownAirspace(own).declared());
+  }
+
+  private List<ExactVolume> disclosedVolumes(NoticeRef other) throws IOException {
+    return List.copyOf(store.exchanges().disclosedVolumes(other).values());
+  }
+
+  private static ArrangementCheck.Flight toFlight(Notice notice, List<ExactVolume> volumes) {
+    return new ArrangementCheck.Flight(
+        notice.entity(), volumes, new TimeInterval(notice.startUs(), notice.endUs()));
+  }
+}

@@ -1,0 +1,246 @@
+package hotline.node.service.notice;
+
+import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.line.arrangement.ArrangementCheck;
+import hotline.line.arrangement.ArrangementLog;
+import hotline.line.arrangement.ArrangementLog.Ending;
+import hotline.line.arrangement.ArrangementLog.OwnedFlight;
+import hotline.line.arrangement.ArrangementLog.Proposal;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.message.Arrangement.EndReason;
+import hotline.line.message.Delivery;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
+import hotline.node.details.ConflictTracker;
+import hotline.node.details.ConflictTracker.PairState;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.ViewContext;
+import hotline.record.statement.StatementId;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives the state of each conflict's arrangement from the record and the stored volumes
+ * (spec/arrangements.md). Nothing is stored, so the state survives a restart and can be replayed.
+ * In every doubt, the conflict is not arranged.
+ *
+ * <p>This class is thread-safe.
+ */
+final class Arrangements {
+
+  /**
+   * How long an arrangement stays in effect while its flights are compared again. Without it, every
+   * take-off would sound until the other node has answered. Further amendments do not extend it.
+   */
+  private static final Duration COMPARISON_GRACE = Duration.ofSeconds(20);
+
+  /** How long after a lapse an AFFIRM may arrive. Its signer could have chosen any time for it. */
+  private static final Duration ANSWER_TRANSIT_MAX = Duration.ofMinutes(5);
+
+  private static final int COMPARISONS_MAX = 10_000;
+
+  /**
+   * The state of a proposal, or of the arrangement that it has become.
+   *
+   * @param reason why it is unfit or has ended
+   * @param ending the message that has ended it, if there is one
+   */
+  record Status(
+      Proposal proposal,
+      ArrangementState state,
+      @Nullable EndReason reason,
+      @Nullable Ending ending) {
+    Status(Proposal proposal, ArrangementState state) {
+      this(proposal, state, null, null);
+    }
+  }
+
+  private final ViewContext context;
+  private final ConflictTracker conflictTracker;
+  private final ArrangementVerifier verifier;
+  private final Supplier<List<Ending>> unrecordedEndings;
+  private final Map<StatementId, Instant> uncheckedSinceByProposal =
+      Collections.synchronizedMap(BoundedMap.evictingOldest(COMPARISONS_MAX));
+
+  Arrangements(
+      ViewContext context,
+      PrivateStore store,
+      ConflictTracker conflictTracker,
+      Supplier<List<Ending>> unrecordedEndings) {
+    this.context = context;
+    this.conflictTracker = conflictTracker;
+    this.unrecordedEndings = unrecordedEndings;
+    verifier = new ArrangementVerifier(context, store);
+  }
+
+  private ArrangementLog log() {
+    return context
+        .view()
+        .facts()
+        .messages()
+        .derive(ArrangementLog.class, messages -> new ArrangementLog(messages.stream()));
+  }
+
+  /** Returns the proposals for a pair that may still conflict, in record order. */
+  List<Proposal> proposalsFor(PairState pair) {
+    return ConflictTracker.mayStillConflict(pair)
+        ? log()
+            .proposalsFor(
+                context.config().mode(),
+                new OwnedFlight(context.party(), pair.own().entity()),
+                new OwnedFlight(pair.otherParty(), pair.other().entity()))
+        : List.of();
+  }
+
+  boolean isArranged(PairState pair) {
+    return arrangementOf(pair).filter(each -> each.state() == ArrangementState.AGREED).isPresent();
+  }
+
+  /** Returns the state of the latest proposal for a pair that has been answered AFFIRM. */
+  Optional<Status> arrangementOf(PairState pair) {
+    List<Proposal> all = proposalsFor(pair);
+    long nextIndex = Long.MAX_VALUE;
+    for (Proposal each : all.reversed()) {
+      Delivery.Answered affirm = each.affirm().orElse(null);
+      if (affirm != null) {
+        return Optional.of(statusAfterAffirm(pair, each, isTimely(each, affirm, nextIndex)));
+      }
+      nextIndex = each.message().index();
+    }
+    return Optional.empty();
+  }
+
+  private boolean isTimely(Proposal proposal, Delivery.Answered affirm, long nextProposalIndex) {
+    long index = context.view().indexOf(affirm.statement()).orElse(Long.MAX_VALUE);
+    Instant latestArrival = Micros.toInstant(proposal.lapseTimeUs()).plus(ANSWER_TRANSIT_MAX);
+    return affirm.timeUs() <= proposal.lapseTimeUs()
+        && index <= nextProposalIndex
+        && (proposal.addressee().equals(context.party())
+            || index == Long.MAX_VALUE
+            || context.view().receivedAt(index).filter(latestArrival::isBefore).isEmpty());
+  }
+
+  private Status statusAfterAffirm(PairState pair, Proposal proposal, boolean isTimely) {
+    // A message that is recorded between these two reads must not be missed.
+    Optional<Ending> unrecorded =
+        unrecordedEndings.get().stream().filter(each -> each.ends(proposal)).findFirst();
+    Ending ending = log().endingOf(proposal).or(() -> unrecorded).orElse(null);
+    if (ending != null) {
+      return new Status(proposal, ArrangementState.ENDED, ending.reason(), ending);
+    }
+    if (!isTimely) {
+      return new Status(proposal, ArrangementState.ENDED, EndReason.LAPSED, null);
+    }
+    return verify(pair, proposal, ArrangementState.AGREED, ArrangementState.ENDED)
+        .orElseGet(() ->
+            new Status(
+                proposal,
+                isInGrace(proposal) ? ArrangementState.AGREED : ArrangementState.UNCHECKED));
+  }
+
+  /** Returns the state of the latest proposal for a pair, unless it has been answered AFFIRM. */
+  Optional<Status> proposalOf(PairState pair) {
+    List<Proposal> all = proposalsFor(pair);
+    if (all.isEmpty() || all.getLast().affirm().isPresent()) {
+      return Optional.empty();
+    }
+    Proposal latest = all.getLast();
+    if (latest.answer().isPresent()) {
+      return Optional.of(new Status(latest, ArrangementState.DECLINED));
+    }
+    if (Micros.fromInstant(context.view().instant()) > latest.lapseTimeUs()
+        || log().endingOf(latest).isPresent()) {
+      return Optional.of(new Status(latest, ArrangementState.LAPSED));
+    }
+    return verify(pair, latest, ArrangementState.PROPOSED, ArrangementState.UNFIT)
+        .or(() ->
+            Optional.of(
+                new Status(
+                    latest,
+                    isInGrace(latest) ? ArrangementState.PROPOSED : ArrangementState.UNFIT)));
+  }
+
+  private boolean isInGrace(Proposal proposal) {
+    Instant now = context.clock().instant();
+    Instant since = uncheckedSinceByProposal.computeIfAbsent(proposal.message().id(), _ -> now);
+    return Duration.between(since, now).abs().compareTo(COMPARISON_GRACE) < 0;
+  }
+
+  /** Checks a proposal against the present flights. The result is empty if it cannot be checked. */
+  private Optional<Status> verify(
+      PairState pair, Proposal proposal, ArrangementState ifHolds, ArrangementState ifBroken) {
+    Notice own = findLive(pair.own());
+    Notice other = findLive(pair.other());
+    Terms terms = context.terms().orElse(null);
+    if (own == null || other == null || terms == null) {
+      return Optional.empty();
+    }
+    if (isOffPlan(pair)) {
+      return Optional.of(new Status(proposal, ifBroken, EndReason.OFF_PLAN, null));
+    }
+    if (!isComparedAsRecorded(pair, own, other)) {
+      return Optional.empty();
+    }
+    try {
+      EndReason reason = verifier.findBreak(proposal.arrangement(), own, other, terms).orElse(null);
+      uncheckedSinceByProposal.remove(proposal.message().id());
+      return Optional.of(new Status(proposal, reason == null ? ifHolds : ifBroken, reason, null));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns whether an arrangement would hold if this party's flight had other times. */
+  boolean wouldHold(PairState pair, Proposal proposal, List<ExactVolume> retimed) {
+    Notice own = findLive(pair.own());
+    Notice other = findLive(pair.other());
+    Terms terms = context.terms().orElse(null);
+    try {
+      return own != null
+          && other != null
+          && terms != null
+          && other.versionRef().equals(pair.other())
+          && verifier.holdsAfterRetiming(proposal.arrangement(), own, retimed, other, terms);
+    } catch (IOException _) {
+      return false;
+    }
+  }
+
+  /** Returns the check for a new proposal, or empty if the conflict is not fully known. */
+  Optional<ArrangementCheck> checkOf(PairState pair) throws IOException {
+    Notice own = findLive(pair.own());
+    Notice other = findLive(pair.other());
+    Terms terms = context.terms().orElse(null);
+    return own == null || other == null || terms == null || !isComparedAsRecorded(pair, own, other)
+        ? Optional.empty()
+        : verifier.checkOf(own, other, terms);
+  }
+
+  /** Returns whether either flight of a pair has been reported off its plan. */
+  boolean isOffPlan(PairState pair) {
+    Notice own = findLive(pair.own());
+    Notice other = findLive(pair.other());
+    return (own != null && own.state().isDeviating())
+        || (other != null && other.state().isDeviating());
+  }
+
+  private boolean isComparedAsRecorded(PairState pair, Notice own, Notice other) {
+    return own.versionRef().equals(pair.own())
+        && other.versionRef().equals(pair.other())
+        && conflictTracker.isFullyKnownConflict(pair);
+  }
+
+  private @Nullable Notice findLive(NoticeRef flight) {
+    return context.read(state -> state.notices().findLive(flight.entity())).orElse(null);
+  }
+}

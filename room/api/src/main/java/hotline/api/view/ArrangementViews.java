@@ -1,0 +1,79 @@
+package hotline.api.view;
+
+import hotline.text.Sentence;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Views of the officers' agreements on how two conflicting flights stay apart. */
+public final class ArrangementViews {
+
+  private ArrangementViews() {}
+
+  /** The ways in which two aircraft can stay apart. */
+  public enum ArrangementForm {
+    /** One above the other. */
+    LEVELS,
+    /** One after the other. */
+    TIMES,
+    /** In words, which only the officers judge. */
+    WORDS
+  }
+
+  /** The first four are the states of a proposal, and the others those after its AFFIRM. */
+  public enum ArrangementState {
+    PROPOSED,
+    /** The proposal does not pass this node's checks, and is an ordinary question. */
+    UNFIT,
+    DECLINED,
+    LAPSED,
+    AGREED,
+    /** The other party's volumes are incomplete, so the conflict is not treated as arranged. */
+    UNCHECKED,
+    ENDED
+  }
+
+  /** The circle, the band and the period to which an arrangement applies. */
+  public record ArrangementRegion(
+      FlightViews.Place centre, long radiusMm, FlightViews.Band band, Instant start, Instant end) {}
+
+  /**
+   * A proposed or agreed arrangement.
+   *
+   * @param id the id of the QUERY that proposed it
+   * @param lapses until when the proposal can be agreed
+   * @param method how the two aircraft stay apart
+   * @param instruction this party's share of that, for its pilot
+   * @param why why it is unfit, declined, unchecked or ended; otherwise null
+   * @param endedBy the party whose officer has ended it; otherwise null
+   */
+  public record Arrangement(
+      String id,
+      ArrangementState state,
+      String proposedBy,
+      Instant lapses,
+      ArrangementForm form,
+      ArrangementRegion region,
+      Sentence method,
+      Sentence instruction,
+      @Nullable Sentence why,
+      @Nullable String endedBy) {}
+
+  /**
+   * The figures with which a proposal can be filled in. They come only from declared volumes, and
+   * never from the route of a broad flight. The levels, or the times, are null if the flights leave
+   * no room for that form.
+   *
+   * @param region the largest region that the node would propose
+   * @param broad whether this party's flight is broad
+   */
+  public record ArrangementDraft(
+      ArrangementRegion region,
+      @Nullable String ownLevel,
+      @Nullable String otherLevel,
+      @Nullable Instant ownTime,
+      @Nullable Instant otherTime,
+      boolean broad) {}
+
+  /** The subject of the reminder to pass an arrangement to the pilot of a flight. */
+  public record PilotReminder(String entity, String name, Arrangement arrangement) {}
+}

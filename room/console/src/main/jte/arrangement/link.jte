@@ -1,0 +1,7 @@
+<%-- Opens the form for a proposal. A possible conflict has no figures from which to fill it in. --%>
+@import hotline.api.view.Certainty
+@param hotline.console.page.PageContext page
+@param hotline.api.view.FlightViews.Conflict conflict
+@if(page.offers(hotline.api.request.Right.SPEAK) && conflict.certainty() == Certainty.EXACT)
+  <a class="btn" href="${hotline.console.conflict.ArrangementPhrases.formUrl(conflict)}">${page.text(conflict.arranged() || conflict.awaitsOurAgreement() ? "arrangement.other-figures" : "arrange.title")}</a>
+@endif
