@@ -40,7 +40,7 @@
   @for(var move : plan.moves())
     @if(move.stay() != null)
       @template.part.pane("ps-" + move.reference(), page.text("plan.stays", FlightText.nameOf(move.label(), move.reference()), move.stay().describe()), body = @`
-        ${hotline.console.conflict.MovedStayMap.of(page, move, move.stay()).pane()}
+        ${hotline.console.map.MovedStayMap.of(page, move, move.stay()).pane()}
       `)
     @endif
   @endfor

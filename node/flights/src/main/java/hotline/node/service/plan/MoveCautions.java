@@ -71,13 +71,15 @@ final class MoveCautions {
     return cautions.stream().filter(each -> !each.isEmpty()).distinct().toList();
   }
 
-  /** Returns the flights as they are after their moves. */
+  /** Returns the flights as they are after their moves, including the way to a new level. */
   static Map<NoticeRef, FlownFlight> flightsAfter(
       Map<NoticeRef, Displacement> moves, TrafficSurvey survey) {
     Map<NoticeRef, FlownFlight> moved = new LinkedHashMap<>();
     moves.forEach((ref, move) -> {
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
-      flight.after(move).ifPresent(it -> moved.put(ref, flight.flown().with(it)));
+      flight
+          .afterLevelChange(move, survey.clearedByUs())
+          .ifPresent(it -> moved.put(ref, flight.flown().with(it)));
     });
     return moved;
   }

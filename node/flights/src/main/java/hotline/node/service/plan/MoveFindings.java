@@ -4,6 +4,7 @@ import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
+import hotline.flight.OwnPair;
 import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
 import hotline.planner.Displacement;
@@ -96,10 +97,28 @@ final class MoveFindings {
                         .map(it -> traffic.compare(it, spreadUs, this::restricts)))
             .stream()
             .flatMap(each -> each.findingsAfter(move.us()).stream())
-            .filter(each -> mustEnd.test(each) || !present().contains(each))
+            .filter(
+                each -> mustEnd.test(each) || !present().contains(each) || bringsCloser(each, move))
             .findFirst();
     found.ifPresent(each -> obstaclesByMove.put(move, each));
     return found;
+  }
+
+  /** Applies the rule of {@link OwnPair} to a sortie at the times that the tables do not cover. */
+  private boolean bringsCloser(Finding finding, Displacement move) {
+    return finding.kind() == Kind.OWN_FLIGHT
+        && traffic
+            .ownFlights()
+            .filter(other -> other.ref().equals(finding.source().notice()))
+            .filter(other ->
+                Stream.of(flight.flown(), other)
+                    .anyMatch(it -> it.airspace().flown().sortie() != null))
+            .anyMatch(other ->
+                after(move)
+                    .filter(moved ->
+                        !new OwnPair(moved, other)
+                            .mayReplace(new OwnPair(flight.flown(), other), traffic.nowUs()))
+                    .isPresent());
   }
 
   private Optional<FlownFlight> after(Displacement move) {

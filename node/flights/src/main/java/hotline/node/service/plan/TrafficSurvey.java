@@ -384,6 +384,11 @@ final class TrafficSurvey {
     return findingsOf(flight).obstaclesFound().anyMatch(each -> each.kind() == Kind.KEEP_OUT);
   }
 
+  /** Returns the time by which the moves of the last search or check are taken to be applied. */
+  long clearedByUs() {
+    return clearedByUs;
+  }
+
   /** Returns the traffic of the last search or check. */
   KnownTraffic traffic() {
     return Objects.requireNonNull(traffic);

@@ -1,9 +1,7 @@
-package hotline.console.conflict;
+package hotline.console.map;
 
 import hotline.api.view.PlanViews.MovedStay;
 import hotline.api.view.PlanViews.PlannedMove;
-import hotline.console.map.MapDrawing;
-import hotline.console.map.Outlines;
 import hotline.console.page.PageContext;
 import hotline.console.page.Texts;
 import hotline.console.present.FlightText;
