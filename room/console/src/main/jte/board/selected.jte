@@ -32,7 +32,11 @@
   </header>
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
     !{var takeOff = selected.takeOff().orElse(null);}
-    @if(takeOff != null && takeOff.answer() != null)
+    !{boolean isChange = takeOff != null && (takeOff.stage() == TakeOffStage.CHANGE_CHECKED || takeOff.stage() == TakeOffStage.CHANGE_NOT_RECORDED);}
+    @template.takeoff.change(page, notice)
+    @if(takeOff != null && isChange)
+      <div class="chosen-move" id="departure">@template.takeoff.card(page, takeOff)</div>
+    @elseif(takeOff != null && takeOff.answer() != null)
       <div class="chosen-move" id="departure">
         <p>${page.text("board.take-off-now")} <b>${page.localise(takeOff.answer().headline())}</b></p>
         @template.takeoff.options(page, notice.entity(), takeOff.answer())
@@ -40,7 +44,7 @@
     @elseif(takeOff != null)
       <p class="chosen-move" id="departure"><span>${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</span></p>
     @endif
-    @if(takeOff == null || !selected.hasStarted())
+    @if(takeOff == null || isChange || !selected.hasStarted())
       @template.board.outlook(page, selected)
       @template.board.choice(page, selected)
     @endif

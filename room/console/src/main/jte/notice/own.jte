@@ -34,6 +34,7 @@
       @endif
       @template.notice.end(page, flight, "btn big")
     </div>
+    @template.takeoff.change(page, notice)
     @if(notice.state() != NoticeStatus.CONTINGENT)
       <div class="row" data-key="off-plan">
         @if(notice.state() != NoticeStatus.NONCONFORMING)

@@ -4,7 +4,14 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.query.TakeOffApi.TakeOff flight
 !{var answer = flight.answer();}
-@if(answer != null)
+@if(flight.stage() == TakeOffStage.CHANGE_NOT_RECORDED)
+  @template.takeoff.untold(page, flight)
+@elseif(answer != null && flight.stage() == TakeOffStage.CHANGE_CHECKED)
+  <p class="take-off-answer" role="status">${page.localise(answer.headline())}</p>
+  @for(var reason : answer.reasons())<p>${page.localise(reason)}</p>@endfor
+  <p class="note">${page.text("change.note", answer.checked())}</p>
+  @template.takeoff.options(page, flight.entity(), answer)
+@elseif(answer != null)
   !{boolean isClear = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT;}
   <p class="take-off-answer" role="status">${page.localise(answer.headline())}</p>
   @for(var reason : answer.reasons())<p>${page.localise(reason)}</p>@endfor

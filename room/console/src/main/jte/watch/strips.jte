@@ -50,6 +50,9 @@
               && (strip.state() == StripState.EXPECTED || (strip.state() == StripState.LANDED && strip.offer() == null)))
             @template.takeoff.ready(page, row.notice().entity(), "btn")
           @endif
+          @if(row.notice() != null && page.offers(hotline.api.request.Right.SPEAK) && hotline.console.notice.NoticePage.canChangeInFlight(page, row.notice()))
+            <a class="btn quiet" href="${page.noticeUrl(row.notice().entity())}#change">${page.text("change.heading")}</a>
+          @endif
           @template.traffic.stripOffer(page, strip, "btn")
           @if(strip.state() == StripState.NOT_SEEN && strip.canBeReleased())@template.traffic.release(page, strip, "btn")@endif
         </div>

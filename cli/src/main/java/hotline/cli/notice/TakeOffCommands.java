@@ -1,5 +1,7 @@
 package hotline.cli.notice;
 
+import hotline.api.request.FlightChange;
+import java.util.function.Function;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -36,10 +38,34 @@ abstract class TakeOffCommands extends GuidanceCommands {
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference) {
+    return check(node, reference, NoticeRequest.Ready::new);
+  }
+
+  @Command(
+      footer = "hotline notice change --data north N-GR7SJ level --level FL260-270",
+      description = {
+        "Checks a change of a sortie that is flying. \"notice take-off\" then accepts an option.",
+        "It changes nothing. The exit code is 1 unless no new conflict is known."
+      })
+  int change(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.") String reference,
+      @Parameters(paramLabel = "CHANGE", description = "One of: level, stay, leave, return, divert, declare.") String change,
+      @Option(names = "--level", paramLabel = "LEVEL", description = "The new level or band.") @Nullable String level,
+      @Option(names = "--later-legs", description = "Give the later legs the new level too.") boolean laterLegs,
+      @Option(names = "--minutes", paramLabel = "N", description = "How much longer it stays.") @Nullable Long minutes,
+      @Option(names = "--place", paramLabel = "PLACE", description = "Where a diversion lands.") @Nullable String place) {
+    return check(
+        node,
+        reference,
+        entity -> new NoticeRequest.ChangeInFlight(entity, RequestEnumParser.parse(FlightChange.class, change), level, laterLegs, minutes, place));
+  }
+
+  private static int check(NodeOptions node, String reference, Function<String, NoticeRequest> request) {
     return node.withClientPrintingRefusal(line -> {
       String entity = NoticeCommand.findNotice(line, reference).entity();
-      Reply reply = line.submit(new NoticeRequest.Ready(entity));
-      if (!reply.done()) {
+      Reply reply = line.submit(request.apply(entity));
+if (!reply.done()) {
         throw new RefusedException(reply);
       }
       TakeOff flight =
@@ -99,7 +125,7 @@ abstract class TakeOffCommands extends GuidanceCommands {
   @Command(
       name = "take-off",
       footer = "hotline notice take-off --data north N-GR7SJ wait",
-      description = "Accepts an option that \"notice ready\" has just offered.")
+      description = "Accepts an option that \"notice ready\" or \"notice change\" has just offered.")
   int takeOff(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")

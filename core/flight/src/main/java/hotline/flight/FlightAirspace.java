@@ -195,34 +195,18 @@ public record FlightAirspace(
   }
 
   /**
-   * Returns this amended sortie with the blocks that still protect the earlier version's way to a
-   * level that it was given in flight.
+   * Returns this airborne flight with a new route. A broad flight keeps its blocks if they contain
+   * that route, and otherwise {@linkplain SortieBlocks#widened widens} them.
    */
-  public FlightAirspace withWayOf(FlightAirspace earlier, long nowUs) {
-    Predicate<ExactVolume> remains = each -> each.occupiedTimes().endUs() > nowUs;
-    List<ExactVolume> way = earlier.flown.appended().stream().filter(remains).toList();
-    if (way.isEmpty() || flown.sortie() == null || !flown.appended().isEmpty()) {
-      return this;
+  public FlightAirspace changedInFlight(FlownRoute next, long datumMarginFeet) {
+    if (!isBroad()) {
+      return exact(next);
     }
-    List<ExactVolume> further = isBroad() ? earlier.blocksAroundWay(way, remains) : way;
     return new FlightAirspace(
-        Stream.concat(declared.stream(), further.stream()).toList(),
-        flown.followedBy(way),
-        form,
-        localShiftUs);
+        GridBlocks.contain(declared, next) ? declared : SortieBlocks.widened(declared, next, datumMarginFeet), next, Form.BROAD);
   }
 
-  /** Returns the blocks that protect this flight's way to a new level, or that would do so. */
-  private List<ExactVolume> blocksAroundWay(List<ExactVolume> way, Predicate<ExactVolume> remains) {
-    if (!isBroad()) {
-      return GridBlocks.around(way, List.of());
-    }
-    TimeInterval period = declared.getFirst().volume().times();
-    return declared.stream()
-        .filter(remains)
-        .filter(each -> !each.volume().times().equals(period))
-        .toList();
-  }
+
 
   /** Returns this flight with the legs of its sortie, or empty if it was not computed from them. */
   public Optional<FlightAirspace> withLegs(Sortie legs) {

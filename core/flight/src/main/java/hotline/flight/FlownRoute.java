@@ -110,11 +110,12 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int
   }
 
   /** Returns the volumes that moves in flight have appended to a sortie. */
-  List<ExactVolume> appended() {
+  public List<ExactVolume> appended() {
     return volumes.subList(volumes.size() - appendedCount, volumes.size());
   }
 
-  FlownRoute followedBy(List<ExactVolume> further) {
+  /** Returns this route with further volumes, which do not follow from its legs. */
+public FlownRoute followedBy(List<ExactVolume> further) {
     return new FlownRoute(
         Stream.concat(volumes.stream(), further.stream()).toList(),
         sortie,

@@ -126,6 +126,15 @@ final class LevelChanges {
     return windows;
   }
 
+  /** Returns when the first of some consecutive changes must begin at the slowest rate. */
+  long latestStartUs(int firstChange, int lastChange) {
+    return windows().stream()
+        .filter(each -> each.index() >= firstChange && each.index() <= lastChange)
+        .mapToLong(each -> each.startUs() + LATITUDE_US)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** Returns whether a change may be under way at some time of a period. */
   boolean isUnderWay(int change, long fromUs, long untilUs) {
     long marginUs = sortie.assumptions().timeMarginUs();

@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import java.util.HashSet;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
 import java.util.ArrayList;
@@ -50,8 +51,8 @@ public final class MeetingTable {
 
   /** Returns the meetings that have not ended, the earliest first. */
   public List<Entry> entriesAt(long nowUs) {
-    return pairs.stream()
-        .flatMap(pair ->
+    Set<List<EntityId>> listed = new HashSet<>();
+return pairs.stream().flatMap(pair ->
             pair.periods.stream()
                 .filter(each -> each.endUs() > nowUs)
                 .limit(1)
@@ -65,6 +66,8 @@ public final class MeetingTable {
             Comparator.comparingLong((Entry each) -> each.times.startUs())
                 .thenComparing(Entry::first)
                 .thenComparing(Entry::second))
+        // A flight has two routes while its change in flight is not recorded.
+        .filter(each -> listed.add(List.of(each.first, each.second)))
         .toList();
   }
 }

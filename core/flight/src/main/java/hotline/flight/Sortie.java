@@ -269,6 +269,15 @@ public record Sortie(
         new Sortie(text, origin, assumptions, movedLegs, movedPieces, movedChanges, movedStays));
   }
 
+  /**
+   * Returns how much too early a landing is for an aircraft that keeps its level until a leg
+   * begins, or 0.
+   */
+  public long missingUs(int leg, int landing) {
+    long startUs = legs.get(leg).startUs();
+    return startUs - Math.min(startUs, new LevelChanges(this).latestStartUs(Math.max(0, leg - 1), landing - 1));
+  }
+
   /** Returns the indexes of the legs that are stays in the air. */
   public List<Integer> airborneStays() {
     return IntStream.range(0, legs.size())

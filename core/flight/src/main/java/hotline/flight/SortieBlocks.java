@@ -1,5 +1,7 @@
 package hotline.flight;
 
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
@@ -85,21 +87,59 @@ final class SortieBlocks {
     }
     boolean hasOneBand = sortie.assumptions().hasOneBand();
     Heights overall = heightsBySquare.values().stream().reduce(union).orElseThrow();
+    return toBlocks(
+        heightsBySquare,
+        (square, heights) -> {
+          HeightBand band = GridBlocks.roundedOutward((hasOneBand ? overall : heights).toBand());
+          return (hasOneBand ? !nearGround.isEmpty() : nearGround.contains(square))
+              ? new HeightBand(band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling())
+              : band;
+        },
+        period);
+  }
 
+/**
+   * Returns blocks that contain some earlier blocks and a route that was changed in flight. Every
+   * square gains all heights that any square lacked, so a comparison with the earlier blocks does
+   * not show where the aircraft climbs or descends.
+   */
+  static List<ExactVolume> widened(List<ExactVolume> earlier, FlownRoute route, long marginFeet) {
+    TimeInterval period =
+        GridBlocks.periodAround(Stream.concat(earlier.stream(), route.volumes().stream()).toList(), earlier);
+    BinaryOperator<Heights> union = (one, other) -> one.including(other, marginFeet);
+    Map<Square, Heights> heightsBySquare = new HashMap<>();
+    for (ExactVolume block : earlier) {
+      Square.ofRectangle(block.volume().footprint())
+          .forEach(each -> heightsBySquare.merge(each, Heights.of(block.volume().heights()), union));
+    }
+    List<ExactVolume> longer = toBlocks(heightsBySquare, period);
+    List<ExactVolume> outside =
+        route.volumes().stream()
+            .filter(each -> !GridBlocks.contain(longer, new FlownRoute(List.of(each), route.sortie(), 0)))
+            .toList();
+    outside.stream()
+        .map(each -> Heights.of(each.volume().heights()))
+        .reduce(union)
+        .ifPresent(gained -> {
+          var search = new GridBlocks();
+          outside.forEach(each -> search.squaresOf(each).forEach(it -> heightsBySquare.putIfAbsent(it, gained)));
+          heightsBySquare.replaceAll((_, heights) -> union.apply(heights, gained));
+        });
+    return toBlocks(heightsBySquare, period);
+  }
+
+  private static List<ExactVolume> toBlocks(Map<Square, Heights> heightsBySquare, TimeInterval period) {
+    return toBlocks(heightsBySquare, (_, heights) -> GridBlocks.roundedOutward(heights.toBand()), period);
+  }
+
+  private static List<ExactVolume> toBlocks(
+      Map<Square, Heights> heightsBySquare, BiFunction<Square, Heights, HeightBand> bandOf, TimeInterval period) {
     SortedMap<HeightBand, Set<Square>> squaresByBand = new TreeMap<>(ORDER);
-    heightsBySquare.forEach((square, heights) -> {
-      HeightBand band = GridBlocks.roundedOutward((hasOneBand ? overall : heights).toBand());
-      if (hasOneBand ? !nearGround.isEmpty() : nearGround.contains(square)) {
-        band =
-            new HeightBand(
-                band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling());
-      }
-      squaresByBand.computeIfAbsent(band, _ -> new HashSet<>()).add(square);
-    });
+    heightsBySquare.forEach((square, heights) ->
+        squaresByBand.computeIfAbsent(bandOf.apply(square, heights), _ -> new HashSet<>()).add(square));
     List<ExactVolume> blocks = new ArrayList<>();
     squaresByBand.forEach((band, squares) ->
-        Square.toRectangles(squares)
-            .forEach(each -> blocks.add(new ExactVolume(new Volume(each, band, period), null))));
+        Square.toRectangles(squares).forEach(each -> blocks.add(new ExactVolume(new Volume(each, band, period), null))));
     return List.copyOf(blocks);
   }
 

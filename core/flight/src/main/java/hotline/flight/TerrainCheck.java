@@ -244,6 +244,11 @@ public final class TerrainCheck {
                 : each.spareFeet(datumMarginFeet) >= 0);
   }
 
+  /** Returns whether a part of the route lies below FL180 over terrain that is not known. */
+  public boolean isLowOverUnknownTerrain() {
+    return parts.stream().anyMatch(each -> each.ground == null && each.heights.floorFeet() < UNKNOWN_TERRAIN_FLOOR_FEET);
+  }
+
   /** Returns the greatest descent that is {@linkplain #permits permitted}. */
   public long descentMaxFeet() {
     return descentMaxFeet;

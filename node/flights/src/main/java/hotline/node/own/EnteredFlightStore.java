@@ -1,5 +1,6 @@
 package hotline.node.own;
 
+import tools.jackson.databind.node.ObjectNode;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -108,8 +109,18 @@ public final class EnteredFlightStore {
     return findEntry(notice).map(Entry::request);
   }
 
-  /** A request that an officer entered, and the version of the notice that it declared. */
-  public record Entry(NoticeRef notice, NoticeRequest.Declare request) {}
+  /**
+   * A request that an officer entered, and the version of the notice that it declared.
+   *
+   * @param addedCount how many volumes the node has added, because the flight was in the air
+   */
+  public record Entry(NoticeRef notice, NoticeRequest.Declare request, int addedCount) {}
+
+  /** Returns a request in the form in which it is stored. */
+  public static String toJson(NoticeRequest.Declare request, int addedCount) {
+    ObjectNode members = JsonMapper.shared().valueToTree(request);
+    return (addedCount == 0 ? members : members.put("added", addedCount)).toString();
+  }
 
   /** Returns the request that {@link #findRequest} finds, together with its version. */
   public Optional<Entry> findEntry(NoticeRef notice) throws IOException {
@@ -129,7 +140,7 @@ public final class EnteredFlightStore {
               new NoticeRef(notice.entity(), row.getKey()),
               JsonMapper.shared()
                   .readValue(row.getValue(), NoticeRequest.Declare.class)
-                  .withoutBlocks()));
+                  .withoutBlocks(), JsonMapper.shared().readTree(row.getValue()).path("added").asInt(0)));
     } catch (JacksonException unreadable) {
       return Optional.empty();
     }

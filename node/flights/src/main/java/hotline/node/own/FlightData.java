@@ -104,6 +104,12 @@ public enum FlightData {
           (store, flight) -> store.takeOffTimes().export(flight.entity()),
           (store, flight, value) -> store.takeOffTimes().restore(flight.entity(), value))),
 
+  /** The changes in flight that the pilot or the record has yet to receive. The legs hold the rest. */
+  OPEN_CHANGES(
+      List.of(FlightChangeStore.CREATE_TABLE_SQL),
+      Lifetime.whileInUse((store, isInUse) -> store.flightChanges().retain(isInUse)),
+      Transfer.leftBehind((store, flight) -> store.flightChanges().isOpen(flight))),
+
   /** The flights that this one is meant to meet. */
   MEETINGS(
       List.of(IntendedMeetingStore.CREATE_TABLE_SQL),

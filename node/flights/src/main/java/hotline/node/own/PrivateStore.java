@@ -47,6 +47,7 @@ public final class PrivateStore implements Closeable {
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
   private final TakeOffStore takeOffs;
+private final FlightChangeStore flightChanges;
   private final TakeOffTimeStore takeOffTimes;
   private final IntendedMeetingStore intendedMeetings;
   private final CopiedFlightStore copiedFlights;
@@ -64,6 +65,7 @@ public final class PrivateStore implements Closeable {
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
     takeOffs = new TakeOffStore(database);
+flightChanges = new FlightChangeStore(database);
     takeOffTimes = new TakeOffTimeStore(database);
     intendedMeetings = new IntendedMeetingStore(database);
     copiedFlights = new CopiedFlightStore(database, this);
@@ -136,6 +138,14 @@ public final class PrivateStore implements Closeable {
 
   public TakeOffTimeStore takeOffTimes() {
     return takeOffTimes;
+  }
+
+  public FlightChangeStore flightChanges() { return flightChanges; }
+
+  /** Gives a recorded version of a broad flight another route within the same blocks. */
+  public synchronized void replaceRoute(NoticeRef notice, String input, FlightAirspace airspace) throws IOException {
+    ownAirspace.save(notice, label(notice.entity()).orElse(null), input, airspace);
+    localShiftCount.incrementAndGet();
   }
 
   public HandoverNoteStore handoverNotes() {

@@ -1,5 +1,6 @@
 package hotline.node.service;
 
+import hotline.node.service.plan.ChangeService;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
@@ -138,6 +139,7 @@ public final class RequestService implements Closeable {
   final FlightCheckService flightChecks;
   final TakeOffList takeOffList;
   private final TakeOffService takeOffs;
+private final ChangeService changes;
   final GuidanceService guidance;
   final TermsSheetService termsSheets;
   final HealthService health;
@@ -285,7 +287,8 @@ public final class RequestService implements Closeable {
             services.permissions,
             lineSummary,
             takeOffList);
-    termsSheets = new TermsSheetService(context);
+    changes = new ChangeService(planner.advisor(), takeOffs, services.notices, planning, takeOffList, () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
+termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =
         new FlightAttentionService(
@@ -443,8 +446,9 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
-      case NoticeRequest.Ready ready -> takeOffs.check(ready);
-      case NoticeRequest.AcceptTakeOff option -> takeOffs.accept(option);
+      case NoticeRequest.Ready ready -> changes.check(ready);
+case NoticeRequest.ChangeInFlight change -> changes.check(change);
+      case NoticeRequest.AcceptTakeOff option -> changes.accept(option);
       case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);

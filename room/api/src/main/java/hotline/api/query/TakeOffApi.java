@@ -39,8 +39,12 @@ public interface TakeOffApi {
     /** Its start has passed without an activation or a track. */
     MISSED,
     /** Its take-off was accepted, but it has not been activated. */
-    NOT_ACTIVATED
-  }
+    NOT_ACTIVATED,
+/** It is flying, and a change has a recent answer. */
+CHANGE_CHECKED,
+/** It has been changed in flight, but the other parties have not been told. */
+CHANGE_NOT_RECORDED
+}
 
   /** The outcome of a take-off check. None of them is a clearance. */
   enum TakeOffResult {

@@ -262,7 +262,35 @@ public sealed interface NoticeRequest extends Request {
   record Ready(String entity) implements NoticeRequest {}
 
   /**
-   * Accepts an option of the answer to {@link Ready}. The option is checked again, and is refused
+   * Checks a change of a sortie that is flying. The flight does not change, {@code TakeOffApi} lists
+   * the answer, and {@link AcceptTakeOff} accepts one of its options. Nothing is sent for a broad
+   * flight.
+   *
+   * @param level the new level or band; required for {@code LEVEL}, and optional for {@code DIVERT}
+   * @param laterLegs for {@code LEVEL}, true if the later legs take the new level too
+   * @param minutes for {@code STAY}, how much longer the aircraft stays
+   * @param place for {@code DIVERT}, where the aircraft lands
+   */
+  @Operation(
+      path = "/notices/{entity}/change",
+      summary = "Check a change of a sortie that is flying",
+      right = Right.SPEAK)
+  record ChangeInFlight(
+      String entity,
+      FlightChange change,
+      @Nullable String level,
+      @Nullable Boolean laterLegs,
+      @Nullable Long minutes,
+      @Nullable String place)
+      implements NoticeRequest {
+    /** Creates a change that needs no values. */
+    public ChangeInFlight(String entity, FlightChange change) {
+      this(entity, change, null, null, null, null);
+    }
+  }
+
+  /**
+   * Accepts an option of the answer to {@link Ready} or {@link ChangeInFlight}. The option is checked again, and is refused
    * if it no longer holds.
    *
    * @param answer the id of the answer that offered the option, or null for the latest

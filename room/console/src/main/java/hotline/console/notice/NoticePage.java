@@ -1,5 +1,7 @@
 package hotline.console.notice;
 
+import hotline.api.view.BroadViews;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
@@ -55,6 +57,18 @@ public final class NoticePage {
   public static boolean mayBeOnGround(FlightViews.Notice notice) {
     return notice.state() == NoticeStatus.ACCEPTED
         || (notice.state() == NoticeStatus.ACTIVATED && notice.broad() != null);
+  }
+
+  /** Returns whether a flight is a sortie of this party that has been reported as flying, or has left. */
+  public static boolean canChangeInFlight(PageContext page, FlightViews.Notice notice) {
+    BroadViews.BroadFlight broad = notice.broad();
+    return notice.own()
+        && !page.isReadOnly()
+        && notice.state() != NoticeStatus.ENDED
+        && (notice.state() != NoticeStatus.ACCEPTED || (broad != null && broad.tookOff() != null))
+        && IfRecordOpen.queryOrEmpty(() -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
+            .filter(each -> each.sortie() != null)
+            .isPresent();
   }
 
   public static boolean isOffPlan(FlightViews.Notice notice) {

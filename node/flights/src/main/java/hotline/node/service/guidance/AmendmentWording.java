@@ -1,5 +1,8 @@
 package hotline.node.service.guidance;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.alarms.SpokenLevels;
@@ -25,7 +28,9 @@ final class AmendmentWording {
   /** Entering a flight again can round its times, which is not worth a radio call. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
-  private AmendmentWording() {}
+  private static final Pattern FLIGHT_LEVEL = Pattern.compile("(?i)FL ?0*(\\d+)");
+
+private AmendmentWording() {}
 
   /** An instruction in the released wording of the API, and as it is read out. */
   record Instruction(Sentence written, Sentence spoken) {
@@ -43,7 +48,8 @@ final class AmendmentWording {
    * @param band the heights of all volumes, which give the direction of a change of level
    * @param isRoute whether the end follows from the start
    * @param place an object that is equal for versions with the same route or area
-   * @param legLevels the level of each airborne leg of a sortie; empty for any other flight
+   * @param legs the airborne legs of a sortie; empty for any other flight
+   * @param where the route or the area as it was entered, or an empty text
    */
   record Version(
       List<String> levels,
@@ -52,7 +58,11 @@ final class AmendmentWording {
       Instant end,
       boolean isRoute,
       Object place,
-      List<String> legLevels) {
+      List<EnteredSortie.Leg> legs, String where) {
+    List<String> legLevels() {
+      return legs.stream().map(EnteredSortie.Leg::level).toList();
+    }
+
     /**
      * Describes a version.
      *
@@ -87,8 +97,7 @@ final class AmendmentWording {
             entered.start(),
             entered.end(),
             entered.isRoute(),
-            entered.isRoute() ? entered.routeLatLng() : footprints,
-            List.of());
+            entered.isRoute() ? entered.routeLatLng() : footprints, List.of(), entered.where());
       }
       FlightParts parts = new FlightParts(NoticeService.toVolumeViews(planned));
       long endUs =
@@ -99,11 +108,9 @@ final class AmendmentWording {
           parts.start(),
           Micros.toInstant(endUs),
           !paths.isEmpty(),
-          footprints,
-          List.of());
-    }
+          footprints, List.of(), ""); }
 
-    private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, HeightBand band) {
+private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, HeightBand band) {
       List<String> radii =
           sortie.legs().stream()
               .filter(leg -> leg.kind() == EnteredSortie.Kind.STAY)
@@ -117,9 +124,7 @@ final class AmendmentWording {
           true,
           List.of(entered.routeLatLng(), radii),
           sortie.legs().stream()
-              .filter(EnteredSortie.Leg::isAirborne)
-              .map(EnteredSortie.Leg::level)
-              .toList());
+              .filter(EnteredSortie.Leg::isAirborne).toList(), "");
     }
   }
 
@@ -129,54 +134,132 @@ final class AmendmentWording {
    * of them.
    *
    * @param earlier the earlier versions, newest first
+   * @param amendedInFlight when the flight was amended, or null if it was on the ground
    */
-  static Instruction describe(Version now, List<Version> earlier, boolean isAirborne) {
-    List<Instruction> parts = new ArrayList<>();
-    List<Version> otherLevels =
-        earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
-    if (!now.legLevels().isEmpty()) {
+  static Instruction describe(Version now, List<Version> earlier, @Nullable Instant amendedInFlight) {
+    boolean isAirborne = amendedInFlight != null;
+    Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight;
+    List<Sentence> written = new ArrayList<>();
+    List<Sentence> levels = new ArrayList<>();
+    List<Version> otherLevels = earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
+    if (!now.legs().isEmpty()) {
       if (earlier.stream().anyMatch(each -> !each.legLevels().equals(now.legLevels()))) {
-        parts.add(describeLegs(now.legLevels()));
+        List<String> all = now.legLevels();
+        written.add(
+            Sentence.of("pilot.legs", new TitleNames.Identifier(String.join(", ", Set.copyOf(all).size() == 1 ? all.subList(0, 1) : all))));
+        levels.addAll(speakLegs(now, earlier, from));
       }
     } else if (!otherLevels.isEmpty()) {
-      parts.add(describeLevels(now, otherLevels, isAirborne));
+      Instruction words = describeLevels(now, otherLevels, isAirborne);
+      written.add(words.written());
+      levels.add(words.spoken());
     }
-    if (earlier.stream().anyMatch(each -> differ(each.start(), now.start()))) {
-      parts.add(new Instruction(Sentence.of("pilot.start", now.start())));
+    List<Sentence> spoken = new ArrayList<>();
+    boolean startsAnew = earlier.stream().anyMatch(each -> differ(each.start(), now.start()));
+    if (startsAnew) {
+      written.add(Sentence.of("pilot.start", now.start()));
+      if (now.start().isAfter(from)) {
+        spoken.add(now.isRoute() ? Sentence.of("say.plan.depart", nearestMinute(now.start())) : Sentence.of("say.plan.not-before", minuteFrom(now.start().plusSeconds(59))));
+      }
     }
-    if (earlier.stream().anyMatch(each -> differ(expectedEnd(each, now), now.end()))) {
-      parts.add(new Instruction(Sentence.of("pilot.finish", now.end())));
+    spoken.addAll(levels);
+    boolean endsAnew = earlier.stream().anyMatch(each -> differ(expectedEnd(each, now), now.end()));
+    if (endsAnew) {
+      written.add(Sentence.of("pilot.finish", now.end()));
     }
-    if (parts.isEmpty()
-        && earlier.stream().anyMatch(each -> each.band().floor() != now.band().floor())) {
-      parts.add(Instruction.UNSPECIFIC);
-    } else if (earlier.stream().anyMatch(each -> !each.place().equals(now.place()))) {
-      parts.add(new Instruction(Sentence.of("pilot.route")));
+    if (written.isEmpty() && earlier.stream().anyMatch(each -> each.band().floor() != now.band().floor())) {
+      return Instruction.UNSPECIFIC;
+    }
+    if (earlier.stream().anyMatch(each -> !each.place().equals(now.place()))) {
+      written.add(Sentence.of("pilot.route"));
+      spoken.add(speakPlace(now, from));
+    }
+    if (endsAnew || (startsAnew && !now.start().isAfter(from))) {
+      spoken.add(now.isRoute() ? Sentence.of("say.plan.arrive", nearestMinute(now.end())) : Sentence.of("say.plan.leave-by", minuteFrom(now.end())));
     }
     return new Instruction(
-        Sentence.join(", ", parts.stream().map(Instruction::written).toList()),
-        Sentence.join(", ", parts.stream().map(Instruction::spoken).toList()));
+        Sentence.join(", ", written), spoken.isEmpty() && !written.isEmpty() ? Sentence.of("say.plan.unchanged") : Sentence.join(", ", spoken));
   }
 
-  /** Returns the end that a pilot would assume who knows the earlier version and the new start. */
+  /** The margin of a route is at least half a minute, so its times may be rounded either way. */
+  private static TitleNames.Identifier nearestMinute(Instant at) {
+    return minuteFrom(at.plusSeconds(30));
+  }
+
+  private static TitleNames.Identifier minuteFrom(Instant at) {
+    return ChangePhrases.time(Micros.fromInstant(at));
+  }
+
+  /** Names the points that are still ahead, or the area. */
+  private static Sentence speakPlace(Version now, Instant from) {
+    if (now.legs().isEmpty() && now.where().isBlank()) {
+      return Sentence.of("pilot.amended");
+    }
+    if (!now.isRoute()) {
+      return Sentence.of("say.plan.area", new TitleNames.Identifier(String.join(", ", now.where().lines().toList())));
+    }
+    List<Sentence> points = new ArrayList<>();
+    for (EnteredSortie.Leg leg : now.legs()) {
+      if (leg.span().end().isAfter(from)) {
+        var place = new TitleNames.Identifier(leg.place());
+        points.add(
+            leg.kind() == EnteredSortie.Kind.STAY
+                ? Sentence.of("say.plan.orbit", new TitleNames.Identifier(leg.detail()), place, nearestMinute(leg.span().end()))
+                : Sentence.of("say.plan.proceed", place));
+      }
+    }
+    return points.isEmpty() ? Sentence.of("say.plan.route", new TitleNames.Identifier(now.where())) : Sentence.join(", ", points);
+  }
+
+  /** Names each level that has changed on a leg that is still ahead, with the place at which it begins. */
+  private static List<Sentence> speakLegs(Version now, List<Version> earlier, Instant from) {
+    List<Sentence> parts = new ArrayList<>();
+    @Nullable String lastSpoken = null;
+    for (int i = 0; i < now.legs().size(); i++) {
+      EnteredSortie.Leg leg = now.legs().get(i);
+      int index = i;
+      boolean hasChanged =
+          earlier.stream().anyMatch(it -> it.legs().size() != now.legs().size() || !it.legs().get(index).level().equals(leg.level()));
+      // A leg that keeps its level is named too if the pilot would otherwise stay at the new one.
+      if (!leg.span().end().isAfter(from) || leg.level().equals(lastSpoken) || (!hasChanged && lastSpoken == null)) {
+        continue;
+      }
+      boolean isPresent = !leg.span().start().isAfter(from);
+      List<EnteredSortie.Leg> before =
+          isPresent
+              ? earlier.stream().flatMap(it -> it.legs().stream().filter(old -> old.span().end().isAfter(from)).limit(1)).toList()
+              : now.legs().subList(Math.max(0, i - 1), i);
+      Sentence level = ChangePhrases.maintain(directionTo(leg, before), speak(leg.level()));
+      parts.add(
+          isPresent || i == 0
+              ? level
+              : leg.kind() == EnteredSortie.Kind.STAY
+                  ? Sentence.of("say.plan.in-orbit", new TitleNames.Identifier(leg.place()), level)
+                  : Sentence.of("say.plan.after", new TitleNames.Identifier(now.legs().get(i - 1).place()), level));
+      lastSpoken = hasChanged ? leg.level() : null;
+    }
+    return parts;
+  }
+
+  /** Returns 1 or -1 if a leg lies wholly above or below all of some others, and otherwise 0. */
+  private static int directionTo(EnteredSortie.Leg leg, List<EnteredSortie.Leg> before) {
+    if (before.isEmpty() || Stream.concat(Stream.of(leg), before.stream()).anyMatch(it -> !it.level().startsWith("FL"))) {
+      return 0;
+    }
+    if (before.stream().allMatch(it -> it.span().ceilingFeet() < leg.span().floorFeet())) {
+      return 1;
+    }
+    return before.stream().allMatch(it -> it.span().floorFeet() > leg.span().ceilingFeet()) ? -1 : 0;
+  }
+
+/** Returns the end that a pilot would assume who knows the earlier version and the new start. */
   private static Instant expectedEnd(Version earlier, Version now) {
     return now.isRoute()
         ? earlier.end().plus(Duration.between(earlier.start(), now.start()))
         : earlier.end();
   }
 
-  /** Lists the levels of a sortie. Their range would read as permission to fly a whole block. */
-  private static Instruction describeLegs(List<String> legs) {
-    List<String> levels = Set.copyOf(legs).size() == 1 ? legs.subList(0, 1) : legs;
-    List<Sentence> spoken =
-        levels.stream()
-            .map(SortieText::limitsOf)
-            .map(it -> speak(it.getFirst(), it.getLast()))
-            .toList();
-    return new Instruction(
-        Sentence.of("pilot.legs", new TitleNames.Identifier(String.join(", ", levels))),
-        Sentence.of("pilot.legs", Sentence.join(", ", spoken)));
-  }
+
 
   private static Instruction describeLevels(
       Version now, List<Version> earlier, boolean isAirborne) {
@@ -187,13 +270,13 @@ final class AmendmentWording {
     Sentence spoken = speak(now.levels().getFirst(), now.levels().getLast());
     if (isAirborne && earlier.stream().allMatch(each -> isBelow(each, now))) {
       return new Instruction(
-          Sentence.of("pilot.climb", written), Sentence.of("say.planned.climb", spoken));
+          Sentence.of("pilot.climb", written), ChangePhrases.maintain(1, spoken));
     }
     return (isAirborne && earlier.stream().allMatch(each -> isBelow(now, each)))
         ? new Instruction(
-            Sentence.of("pilot.descend", written), Sentence.of("say.planned.descend", spoken))
+            Sentence.of("pilot.descend", written), ChangePhrases.maintain(-1, spoken))
         : new Instruction(
-            Sentence.of("pilot.levels", written), Sentence.of("say.planned.levels", spoken));
+            Sentence.of("pilot.levels", written), ChangePhrases.maintain(0, spoken));
   }
 
   /**
@@ -215,11 +298,20 @@ final class AmendmentWording {
     return lower.band().ceiling() <= upper.band().floor();
   }
 
+  /** Spells out a level or a band in the notation of a sortie. */
+  static Sentence speak(String level) {
+    List<String> limits = SortieText.limitsOf(level);
+    return speak(limits.getFirst(), limits.getLast());
+  }
+
   /** Spells out a level, or a block of levels. */
   static Sentence speak(String lowest, String highest) {
-    return lowest.equals(highest)
-        ? SpokenLevels.of(lowest)
-        : Sentence.of("say.block", SpokenLevels.of(lowest), SpokenLevels.of(highest));
+    if (lowest.equals(highest)) {
+      return SpokenLevels.of(lowest);
+    }
+    Matcher top = FLIGHT_LEVEL.matcher(highest);
+    return Sentence.of(
+        "say.block", SpokenLevels.of(lowest), top.matches() && FLIGHT_LEVEL.matcher(lowest).matches() ? top.group(1) : SpokenLevels.of(highest));
   }
 
   private static boolean differ(Instant one, Instant other) {

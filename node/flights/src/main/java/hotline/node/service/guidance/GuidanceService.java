@@ -1,5 +1,7 @@
 package hotline.node.service.guidance;
 
+import hotline.node.own.FlightChangeStore;
+import java.util.stream.Stream;
 import hotline.airspace.AgreedMinima;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
@@ -51,6 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePreviewQueries {
   private static final int COMPARED_VERSIONS_MAX = 20;
+private static final String CHANGE_ID_INFIX = ".change-";
   private static final int CACHED_RESULTS_MAX = 20_000;
 
   private record Amendments(NoticeRef current, long knownVersion, boolean isAirborne) {}
@@ -177,11 +180,28 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                     instructions.add(toInstruction(flight, words, null, untold.planned()));
                   }
                 }));
-    instructions.sort(
+    addChangesInFlight(instructions);
+instructions.sort(
         Comparator.comparing((PilotInstruction each) -> each.keepOut() == null)
             .thenComparing(PilotInstruction::name)
             .thenComparing(PilotInstruction::id));
     return instructions;
+  }
+
+  private void addChangesInFlight(List<PilotInstruction> instructions) {
+    store.flightChanges().all().forEach((entity, made) ->
+        findLive(entity).filter(_ -> !made.untold().isEmpty()).ifPresent(flight -> {
+          var name = new TitleNames.Identifier(store.label(entity).orElseGet(() -> NoticeText.shortReference(entity)));
+          instructions.add(
+              new PilotInstruction(
+                  entity.hex() + CHANGE_ID_INFIX + made.count(),
+                  entity.hex(),
+                  name.toString(),
+                  Sentence.join(", ", made.untold().stream().map(ChangePhrases::summarise).toList()),
+                  null,
+                  false,
+                  Sentence.join(", ", Stream.<Object>concat(Stream.of(name), made.untold().stream().map(ChangePhrases::speak)).toList())));
+        }));
   }
 
   /** A level that was changed at the take-off is neither a climb nor a descent. */
@@ -284,7 +304,11 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
               notices.plannedFlight(new NoticeRef(current.entity(), version)).orElse(null)));
     }
     return AmendmentWording.describe(
-        versions.getFirst(), versions.subList(1, versions.size()), amendments.isAirborne());
+        versions.getFirst(),
+        versions.subList(1, versions.size()),
+        amendments.isAirborne()
+            ? findLive(current.entity()).map(it -> Micros.toInstant(it.saidUs())).orElse(null)
+            : null);
   }
 
   /** Confirms instructions. One that has changed since the officer read it remains listed. */
@@ -297,7 +321,10 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         if (ids.contains(each.id())) {
           EntityId flight = new EntityId(HexFormat.of().parseHex(each.entity()));
           String keepOut = each.keepOut();
-          if (keepOut == null) {
+          if (each.id().contains(CHANGE_ID_INFIX)) {
+            store.flightChanges().update(flight, it ->
+                each.id().endsWith(CHANGE_ID_INFIX + it.count()) ? new FlightChangeStore.Changes(it.count(), it.version(), it.madeUs(), List.of()) : it);
+          } else if (keepOut == null) {
             long version = Long.parseLong(each.id().substring(each.entity().length() + 1));
             stored.confirmVersion(new NoticeRef(flight, version));
           } else {

@@ -61,7 +61,7 @@ final class EnteredFlightViews {
 
   private record Key(NoticeRef notice, long localShiftUs) {}
 
-  private record Cached(Terms terms, PointList points, Optional<EnteredFlight> flight) {}
+  private record Cached(Terms terms, PointList points, long changeCount, Optional<EnteredFlight> flight) {}
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -86,9 +86,11 @@ final class EnteredFlightViews {
     var key = new Key(notice, localShiftUs);
     Cached cached = cache.get(key);
     PointList points = context.ownPoints();
-    if (cached == null || !cached.terms().equals(terms) || !cached.points().equals(points)) {
+// The route of a broad flight can change without a new version.
+long changeCount = store.flightChanges().of(notice.entity()).count();
+    if (cached == null || !cached.terms().equals(terms) || !cached.points().equals(points) || cached.changeCount() != changeCount) {
       try {
-        cached = new Cached(terms, points, load(notice, localShiftUs, terms));
+        cached = new Cached(terms, points, changeCount, load(notice, localShiftUs, terms));
       } catch (IOException e) {
         return Optional.empty();
       }
@@ -128,7 +130,7 @@ final class EnteredFlightViews {
       moved = moved.plus(store.moveRestrictions().totalDisplacement(version));
       if (!repeatsPreviousVolumes(entry)) {
         // A move of a flying aircraft appends blocks for the change of level, which are left out.
-        int count = store.ownAirspace(entry.notice()).flown().volumes().size();
+        int count = Math.max(0, store.ownAirspace(entry.notice()).flown().volumes().size() - entry.addedCount());
         List<ExactVolume> volumes = airspace.flown().volumes().stream().limit(count).toList();
         return volumes.isEmpty()
             ? Optional.empty()

@@ -29,13 +29,17 @@ final class FlightReader {
    * A flight that has been read.
    *
    * @param members the further aircraft of a formation; null keeps the present ones
-   */
-  record Flight(FlightAirspace airspace, Sentence readBack, @Nullable List<String> members) {}
+ * @param addedCount how many volumes have been added, because the flight is in the air
+ */
+record Flight(FlightAirspace airspace, Sentence readBack, @Nullable List<String> members, int addedCount) {}
 
   private final ViewContext context;
   private final PrivateStore store;
 
-  FlightReader(ViewContext context, PrivateStore store) {
+  private final FlownFlights flown;
+
+FlightReader(ViewContext context, PrivateStore store, FlownFlights flown) {
+this.flown = flown;
     this.context = context;
     this.store = store;
   }
@@ -57,9 +61,15 @@ final class FlightReader {
       requireAllowedCount(parsed.volumes(), terms);
       FlightAirspace airspace =
           keepingLegs(airspaceOf(request, parsed.route(), amended, terms), amended);
+      List<ExactVolume> way =
+          amended == null || airspace.hasLostRoute() ? List.of() : flown.additionsTo(amended, airspace.flown(), terms);
+      if (amended != null && !way.isEmpty()) {
+        airspace = withWay(store.ownAirspace(amended.versionRef()), airspace, way, terms);
+      }
       requireAllowedCount(airspace, terms);
       requireNotOver(parsed.volumes(), request);
-      return new Flight(airspace, parsed.readBack(), members);
+      return new Flight(
+          airspace, way.isEmpty() ? parsed.readBack() : parsed.readBack().followedBy(Sentence.of("change.way")), members, way.size());
     } catch (IOException e) {
       throw new RefusedException(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     } catch (BadInput input) {
@@ -69,15 +79,16 @@ final class FlightReader {
     }
   }
 
-  /** Keeps the legs of a sortie whose volumes are only restated, and its way to a new level. */
-  private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended)
-      throws IOException {
-    FlightAirspace earlier =
-        amended == null ? FlightAirspace.UNKNOWN : store.ownAirspace(amended.versionRef());
-    Sortie legs = earlier.flown().sortie();
-    return legs == null || next.flown().sortie() != null
-        ? next.withWayOf(earlier, Micros.fromInstant(context.clock().instant()))
-        : next.withLegs(legs).orElse(next);
+  /** Returns an amended flight with its way. A broad one keeps the blocks that it had. */
+  static FlightAirspace withWay(FlightAirspace earlier, FlightAirspace next, List<ExactVolume> way, Terms terms) {
+    return (earlier.isBroad() && next.isBroad() ? earlier : next)
+        .changedInFlight(next.flown().followedBy(way), terms.separation().datumMarginFt());
+  }
+
+  /** Keeps the legs of a sortie whose volumes are only restated. */
+  private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended) throws IOException {
+    Sortie legs = amended == null ? null : store.ownAirspace(amended.versionRef()).flown().sortie();
+    return legs == null || next.flown().sortie() != null ? next : next.withLegs(legs).orElse(next);
   }
 
   private FlightAirspace airspaceOf(

@@ -1,5 +1,10 @@
 package hotline.node.service.notice;
 
+import hotline.flight.ChangeOfPlan;
+import hotline.line.commitment.ExactVolume;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
+import java.util.stream.LongStream;
 import hotline.airspace.AgreedMinima;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
@@ -79,6 +84,56 @@ public final class FlownFlights {
         || delays.current().byFlight().containsKey(flight.entity());
   }
 
+  /**
+   * Returns the moment at which a flight would be given a new plan, or empty if it is not in the
+   * air. An activated flight is on the ground before its route begins, and once an officer has
+   * retracted its take-off.
+   *
+   * @param earlier the old plan, at the times at which the aircraft flies it
+   */
+  Optional<ChangeOfPlan> changeOf(Notice flight, List<ExactVolume> earlier, long fromUs, Terms terms) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    ChangeOfPlan.Sighting sighting = isAirborne(flight) ? delays.sightingOf(flight.entity()).orElse(null) : null;
+    boolean isRetracted = store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
+    return Optional.of(new ChangeOfPlan(earlier, sighting, Math.min(nowUs, fromUs), fromUs, terms.separation().datumMarginFt()))
+        .filter(each -> isAirborne(flight) && (sighting != null || !isRetracted) && each.isUnderWay());
+  }
+
+  /**
+   * Returns the volumes that an amendment must add to a route because the aircraft is in the air,
+   * which are none if it is not.
+   */
+  public List<ExactVolume> additionsTo(Notice flight, FlownRoute next, Terms terms) {
+    FlownRoute present = notices.ownAirspace(latestVersionOf(flight)).flown();
+    if (present.volumes().isEmpty() || next.volumes().isEmpty() || !isAirborne(flight)) {
+      return List.of();
+    }
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    Timing timing = delays.timingOn(flight.entity(), present, terms);
+    List<ExactVolume> earlier =
+        LongStream.of(timing.earliestUs(), timing.latestUs()).distinct().boxed()
+            .flatMap(us -> FlightDelay.delayed(present.volumes(), us).stream())
+            .toList();
+    long delayUs = delays.timingOn(flight.entity(), next, terms).latestUs();
+    FlownRoute real = next.shifted(delayUs).orElse(next);
+    List<ExactVolume> way = changeOf(flight, earlier, nowUs, terms).map(it -> it.additionsTo(real)).orElse(List.of());
+    // The second copy has the times of the route, so that it fits once the flight is shifted by its delay.
+    return Stream.concat(
+            way.stream().filter(each -> delayUs == 0 || each.volume().times().endUs() > nowUs),
+            FlightDelay.delayed(way, -delayUs).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the version that holds a flight's latest change in flight, even if that is not recorded. */
+  NoticeRef latestVersionOf(Notice flight) {
+    return new NoticeRef(flight.entity(), Math.max(flight.version(), store.flightChanges().of(flight.entity()).version()));
+  }
+
+  Timing timingOn(EntityId flight, FlownRoute route, Terms terms) {
+    return delays.timingOn(flight, route, terms);
+  }
+
   /** Returns this party's recorded flights whose declared time is not over. */
   public List<Notice> recordedNotices() {
     long nowUs = Micros.fromInstant(context.clock().instant());
@@ -143,6 +198,12 @@ public final class FlownFlights {
                   > nowUs;
             })
         .forEach(each -> refs.add(each.versionRef()));
+    // Until a change in flight is recorded, the aircraft may be on either route.
+    store.flightChanges().all().forEach((entity, changes) ->
+        context
+            .read(state -> state.notices().findLive(entity))
+            .filter(it -> it.mode() == context.config().mode() && it.version() < changes.version())
+            .ifPresent(each -> refs.add(latestVersionOf(each))));
     AgreedMinima minima = terms.minima();
     Map<NoticeRef, Prepared> next = new LinkedHashMap<>();
     for (NoticeRef ref : refs) {

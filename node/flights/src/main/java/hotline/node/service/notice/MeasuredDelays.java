@@ -1,5 +1,7 @@
 package hotline.node.service.notice;
 
+import hotline.flight.ChangeOfPlan;
+import java.util.Objects;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.api.view.EnteredFlight;
@@ -49,7 +51,9 @@ final class MeasuredDelays {
   /** How long a delay is kept while its aircraft is seen off the path, as it is in a turn. */
   private static final long KEPT_US = 180_000_000;
 
-  /** The states in which an aircraft is airborne at a trusted position. */
+  private static final long SIGHTING_AGE_MAX_US = 20_000_000;
+
+/** The states in which an aircraft is airborne at a trusted position. */
   private static final Set<PlanAdherence> COMPARED =
       EnumSet.of(
           PlanAdherence.NOT_ACTIVE,
@@ -257,6 +261,32 @@ final class MeasuredDelays {
   private Optional<Long> takeOffDelayUs(Notice flight, FlownRoute route, Itinerary itinerary) {
     OptionalLong atUs = notices.takeOffTimes().atStartOf(flight, route);
     return itinerary.departureUs().filter(_ -> atUs.isPresent()).map(us -> atUs.getAsLong() - us);
+  }
+
+  /** Returns where a flight's aircraft is, if it flies alone and has a recent trusted track. */
+  Optional<ChangeOfPlan.Sighting> sightingOf(EntityId flight) {
+    TrafficPicture picture = traffic.get();
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    List<ConformanceStatus> statuses =
+        picture.flights().statuses().stream()
+            .filter(each -> each.track() != null && each.notice().entity().equals(flight))
+            .toList();
+    if (statuses.size() != 1 || !store.aircraftIdentifiers().membersOf(flight).isEmpty()) {
+      return Optional.empty();
+    }
+    Track track = Objects.requireNonNull(statuses.getFirst().track());
+    Place place = track.place();
+    Integer milliknots = track.speedMilliknots();
+    long ageUs = Math.max(0, nowUs - track.placeUs() - picture.clockOffsetUs());
+    return place == null || milliknots == null || ageUs > SIGHTING_AGE_MAX_US || !COMPARED.contains(statuses.getFirst().state())
+        ? Optional.empty()
+        : Optional.of(
+            new ChangeOfPlan.Sighting(
+                new Position(place.latNanodegrees(), place.lngNanodegrees()),
+                track.pressureFt(),
+                Objects.requireNonNullElse(track.climbFpm(), 0),
+                milliknots / 1_000.0,
+                ageUs));
   }
 
   /** Returns the timing that a flight has on a route, which need not be its present one. */

@@ -51,7 +51,7 @@ public final class OwnMeetings {
             delays.atUs(),
             delays.changeCount(),
             store.aircraftIdentifiers().updateCount(),
-            store.intendedMeetings().version());
+            store.intendedMeetings().version(), store.flightChanges().all());
     Result known = last;
     Terms terms = context.terms().orElse(null);
     if (terms != null && !inputs.equals(known.inputs)) {

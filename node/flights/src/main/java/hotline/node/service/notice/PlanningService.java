@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import hotline.node.own.EnteredFlightStore;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -85,7 +86,7 @@ public final class PlanningService {
     this.conflicts = conflicts;
     draftService = new DraftService(context, store, noticeService, conflicts, traffic);
     turns = new AmendmentTurns(context, noticeService);
-    flightReader = new FlightReader(context, store);
+    flightReader = new FlightReader(context, store, traffic.flown());
     broadFlights = new BroadFlights(context, detailExchange, store, noticeService);
   }
 
@@ -189,8 +190,7 @@ public final class PlanningService {
               ref,
               request.category(),
               request.label(),
-              JSON_MAPPER.writeValueAsString(request),
-              flight.airspace(),
+              EnteredFlightStore.toJson(request, flight.addedCount()), flight.airspace(),
               request.answers(),
               normaliseReleaseRecipients(request.release()),
               terms,
@@ -268,9 +268,7 @@ public final class PlanningService {
         amended,
         request.category(),
         normaliseReleaseRecipients(request.release()),
-        flight.airspace(),
-        flight.readBack(),
-        terms);
+        flight.airspace(), flight.readBack(), terms).withWay(flight.addedCount() > 0);
   }
 
   private DraftedFlight toDraft(
@@ -291,7 +289,7 @@ public final class PlanningService {
             draftService.nowUs(),
             Long.MAX_VALUE,
             amended);
-    return new DraftedFlight(notice, airspace, readBack, terms);
+    return new DraftedFlight(notice, airspace, readBack, terms, /* hasWay= */ false);
   }
 
   /**

@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import hotline.node.own.FlightChangeStore;
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.view.EnteredFlight;
@@ -49,22 +50,26 @@ public final class TakeOffList implements TakeOffApi {
   /** How long an answer is shown, and can be accepted. */
   private static final Duration ANSWER_LIFETIME = Duration.ofMinutes(3);
 
+  /** How long a change in flight may wait for the record before the officer has to act. */
+  private static final long RECORDING_MAX_US = 10_000_000;
+
+  /** An answer, with the stage in which it is listed. */
+  private record Shown(TakeOffAnswer answer, TakeOffStage stage) {}
+
   private final SigningContext context;
   private final ChangeCounter changes;
   private final PrivateStore store;
   private final NoticeService notices;
   private final Supplier<TrafficPicture> traffic;
-  private final Map<NoticeRef, TakeOffAnswer> answers = new ConcurrentHashMap<>();
+  private final Map<NoticeRef, Shown> answers = new ConcurrentHashMap<>();
   private final Map<NoticeRef, Boolean> isReservationByFlight =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
 
   /** The flights that are being amended, and whose activation has yet to be signed. */
   private final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
 
-  /** The answers that no officer is waiting for, because they overtook an accepted take-off. */
-  private final Set<Long> unexpectedAnswers = ConcurrentHashMap.newKeySet();
-
-  public TakeOffList(
+  
+public TakeOffList(
       SigningContext context,
       ChangeCounter changes,
       PrivateStore store,
@@ -79,18 +84,30 @@ public final class TakeOffList implements TakeOffApi {
 
   /** Shows an answer on every screen, in place of any earlier one for the flight. */
   public void show(NoticeRef flight, TakeOffAnswer answer) {
-    answers.values().removeIf(each -> !isRecent(each));
-    answers.put(flight, answer);
+show(flight, answer, TakeOffStage.CHECKED);
+  }
+
+  private void show(NoticeRef flight, TakeOffAnswer answer, TakeOffStage stage) {
+    answers.values().removeIf(each -> !isRecent(each.answer));
+    answers.put(flight, new Shown(answer, stage));
     changes.increment();
   }
 
-  /**
-   * Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound.
-   */
+  /** Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound. */
   public void showUnexpected(NoticeRef flight, TakeOffAnswer answer) {
-    unexpectedAnswers.removeIf(id -> answers.values().stream().noneMatch(each -> each.id() == id));
-    unexpectedAnswers.add(answer.id());
-    show(flight, answer);
+    show(flight, answer, TakeOffStage.NOT_ACTIVATED);
+  }
+
+  /** Works like {@link #show} for the answer about a change in flight. */
+  public void showChange(NoticeRef flight, TakeOffAnswer answer) {
+    show(flight, answer, TakeOffStage.CHANGE_CHECKED);
+  }
+
+  /** Returns whether a flight can be checked for its first take-off, and is not known to have left. */
+  public boolean mayBeOnFirstGround(Notice flight) {
+    return context.terms().flatMap(terms -> departureOf(flight, terms)).isPresent()
+        && notices.takeOffTimes().find(flight).isEmpty()
+        && !findFlown().contains(flight.entity().hex());
   }
 
   /**
@@ -116,7 +133,9 @@ public final class TakeOffList implements TakeOffApi {
   }
 
   public Optional<TakeOffAnswer> recentAnswer(NoticeRef flight) {
-    return Optional.ofNullable(answers.get(flight)).filter(this::isRecent);
+    return recent(flight).map(Shown::answer); }
+
+private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(answers.get(flight)).filter(each -> isRecent(each.answer));
   }
 
   private boolean isRecent(TakeOffAnswer answer) {
@@ -196,8 +215,7 @@ public final class TakeOffList implements TakeOffApi {
 
   /** Excludes most flights without reading their volumes. */
   private boolean mayBeListed(Notice flight, long nowUs) {
-    return answers.containsKey(flight.versionRef())
-        || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
+    return answers.containsKey(flight.versionRef()) || store.flightChanges().of(flight.entity()).version() > flight.version() || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
             && ((flight.state() == NoticeState.ACCEPTED && flight.startUs() <= nowUs)
                 || store.takeOffs().find(flight.entity()).isPresent()));
   }
@@ -224,13 +242,32 @@ public final class TakeOffList implements TakeOffApi {
         .filter(
             each -> !activating.contains(each.entity()) || answers.containsKey(each.versionRef()))
         .flatMap(flight ->
-            departureOf(flight, terms)
-                .map(each -> toView(flight, each, flown.contains(flight.entity().hex()), terms))
+            describeChange(flight)
+                .or(() -> departureOf(flight, terms).map(each -> toView(flight, each, flown.contains(flight.entity().hex()), terms)))
                 .stream())
         .toList();
   }
 
-  /** Returns the ids of the flights whose aircraft a track has shown in the air. */
+  /** Returns the entry of a change in flight that has just been checked, or that is not recorded. */
+  private Optional<TakeOff> describeChange(Notice flight) {
+    FlightChangeStore.Changes made = store.flightChanges().of(flight.entity());
+    boolean isOverdue =
+        made.version() > flight.version() && Math.abs(Micros.fromInstant(context.clock().instant()) - made.madeUs()) > RECORDING_MAX_US;
+    TakeOffAnswer answer = recent(flight.versionRef()).filter(it -> it.stage == TakeOffStage.CHANGE_CHECKED).map(Shown::answer).orElse(null);
+    return answer == null && !isOverdue
+        ? Optional.empty()
+        : Optional.of(
+            new TakeOff(
+                flight.entity().hex(),
+                nameOf(flight.entity()),
+                Math.toIntExact(flight.version()),
+                notices.ownAirspace(flight.versionRef()).isBroad(),
+                answer == null ? Micros.toInstant(made.madeUs()) : answer.checked(),
+                answer == null ? TakeOffStage.CHANGE_NOT_RECORDED : TakeOffStage.CHANGE_CHECKED,
+                answer));
+  }
+
+/** Returns the ids of the flights whose aircraft a track has shown in the air. */
   private Set<String> findFlown() {
     return traffic.get().flights().strips().all().stream()
         .map(Strips.Followed::strip)
@@ -245,15 +282,10 @@ public final class TakeOffList implements TakeOffApi {
       Notice flight, Departure departure, boolean hasFlown, Terms terms) {
     TakeOffStage stage = stageOf(flight, departure, hasFlown, terms);
     // A reminder replaces an answer that was given while the flight was still waiting.
-    TakeOffAnswer answer =
-        stage == TakeOffStage.DUE ? null : recentAnswer(flight.versionRef()).orElse(null);
-    if (answer != null) {
-      stage =
-          unexpectedAnswers.contains(answer.id())
-              ? TakeOffStage.NOT_ACTIVATED
-              : TakeOffStage.CHECKED;
-    }
-    return stage == null
+    Shown shown = stage == TakeOffStage.DUE ? null : recent(flight.versionRef()).orElse(null);
+    TakeOffAnswer answer = shown == null ? null : shown.answer;
+    stage = shown == null ? stage : shown.stage;
+return stage == null
         ? null
         : new TakeOff(
             flight.entity().hex(),

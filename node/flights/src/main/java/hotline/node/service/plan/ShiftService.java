@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.line.commitment.ExactVolume;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -108,15 +109,15 @@ final class ShiftService {
       Terms terms,
       boolean planned) {
     long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
-    // A shift without a check is the officer's own amendment, and declares only what was asked.
     FlightAirspace moved =
-        (Boolean.TRUE.equals(request.onlyIfClear())
-                ? flight.afterLevelChange(displacement, nowUs)
-                : flight.after(displacement))
-            .orElseThrow(() ->
-                new RefusedException(
-                    RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
-    return planningService.declareMovedNotice(
+        (displacement.us() == 0 ? flight.afterLevelChange(displacement, nowUs) : flight.after(displacement))
+            .orElseThrow(() -> new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
+    List<ExactVolume> way =
+        displacement.us() == 0 || moved.hasLostRoute() ? List.of() : surveyFactory.flown().additionsTo(notice, moved.flown(), terms);
+    if (!way.isEmpty()) {
+      moved = flight.airspace().changedInFlight(moved.flown().followedBy(way), terms.separation().datumMarginFt());
+    }
+return planningService.declareMovedNotice(
         notice, request, moved, terms, planned, planned ? statements::enqueue : statements::submit);
   }
 

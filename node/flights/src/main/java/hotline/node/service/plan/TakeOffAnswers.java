@@ -61,10 +61,12 @@ final class TakeOffAnswers {
     lastId = new AtomicLong(context.clock().millis());
   }
 
-  /** Returns what is known to be in the way while the other parties are being asked. */
+  long nextId() { return lastId.incrementAndGet(); }
+
+/** Returns what is known to be in the way while the other parties are being asked. */
   TakeOffAnswer preliminary(TakeOffSurvey survey) {
     return new TakeOffAnswer(
-        lastId.incrementAndGet(),
+        nextId(),
         context.clock().instant(),
         TakeOffResult.CHECKING,
         Sentence.of("take-off.result.checking"),
@@ -76,7 +78,7 @@ final class TakeOffAnswers {
   /** Returns the answer that is shown while an accepted take-off waits for the record. */
   TakeOffAnswer awaitingRecord() {
     return new TakeOffAnswer(
-        lastId.incrementAndGet(),
+        nextId(),
         context.clock().instant(),
         TakeOffResult.CHECKING,
         Sentence.of("take-off.result.checking"),
@@ -142,7 +144,7 @@ final class TakeOffAnswers {
     }
     cautions.removeIf(Sentence::isEmpty);
     return new TakeOffAnswer(
-        lastId.incrementAndGet(),
+        nextId(),
         context.clock().instant(),
         TakeOffResult.valueOf(answer.outcome().name()),
         answer.outcome() == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
@@ -179,7 +181,7 @@ final class TakeOffAnswers {
             () -> reasons.add(Sentence.of("take-off.why.no-later")));
   }
 
-  private static List<Sentence> firstFew(List<Sentence> obstacles) {
+  static List<Sentence> firstFew(List<Sentence> obstacles) {
     List<Sentence> named = new ArrayList<>(obstacles.stream().limit(OBSTACLES_NAMED_MAX).toList());
     if (obstacles.size() > named.size()) {
       named.add(Sentence.of("take-off.why.more", obstacles.size() - named.size()));
@@ -200,8 +202,9 @@ final class TakeOffAnswers {
 
   /** Returns the end of a wait, which is a whole minute, as it is passed to the pilot. */
   private static TitleNames.Identifier minuteOf(Option wait) {
-    return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(wait.takeOffUs())));
-  }
+    return minuteOf(wait.takeOffUs()); }
+
+static TitleNames.Identifier minuteOf(long us) { return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(us))); }
 
   /** Returns the level as it would be entered, or the change if the flight has several levels. */
   private Object levelOf(Notice flight, Option option) {

@@ -86,22 +86,37 @@ public final class TakeOffService implements Closeable {
   /** Checks a flight, lists the answer, and returns it in words. */
   public Reply check(NoticeRequest.Ready request) {
     try {
-      TakeOffAnswer answer = answer(surveyOf(findOwn(request.entity())));
-      return Reply.ok(
-          Sentence.join(
-              " ",
-              Stream.of(
-                      List.of(Sentence.of("take-off.headline", answer.headline())),
-                      answer.reasons(),
-                      answer.cautions())
-                  .flatMap(List::stream)
-                  .toList()));
+      return toReply(answer(surveyOf(findOwn(request.entity()))));
     } catch (RefusedException refused) {
       return refused.reply();
     }
   }
 
-  private Notice findOwn(String idOrReference) {
+  static Reply toReply(TakeOffAnswer answer) {
+    return Reply.ok(
+        Sentence.join(
+            " ",
+            Stream.of(List.of(Sentence.of("take-off.headline", answer.headline())), answer.reasons(), answer.cautions())
+                .flatMap(List::stream)
+                .toList()));
+  }
+
+  long nextAnswerId() {
+    return answers.nextId();
+  }
+
+  /** Returns the answer whose option a request accepts. */
+  TakeOffAnswer shownAnswer(Notice flight, NoticeRequest.AcceptTakeOff request) {
+    return list.recentAnswer(flight.versionRef())
+        .filter(each -> request.answer() == null || request.answer() == each.id())
+        .orElseThrow(TakeOffService::notOffered);
+  }
+
+  static TakeOffOption chosenOption(TakeOffAnswer shown, NoticeRequest.AcceptTakeOff request) {
+    return shown.options().stream().filter(each -> each.choice() == request.choice()).findFirst().orElseThrow(TakeOffService::notOffered);
+  }
+
+Notice findOwn(String idOrReference) {
     Notice flight =
         notices
             .findLiveNotice(idOrReference)
@@ -264,16 +279,9 @@ public final class TakeOffService implements Closeable {
   /** Adds the flight to {@code amended} if it has yet to be activated. */
   private Reply accept(
       Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn, List<NoticeRef> amended) {
-    TakeOffAnswer shown =
-        list.recentAnswer(flight.versionRef())
-            .filter(each -> request.answer() == null || request.answer() == each.id())
-            .orElseThrow(TakeOffService::notOffered);
-    TakeOffOption chosen =
-        shown.options().stream()
-            .filter(each -> each.choice() == request.choice())
-            .findFirst()
-            .orElseThrow(TakeOffService::notOffered);
-    TakeOffSurvey survey = surveyOf(flight);
+    TakeOffAnswer shown = shownAnswer(flight, request);
+TakeOffOption chosen = chosenOption(shown, request);
+TakeOffSurvey survey = surveyOf(flight);
     survey.enquire();
     TakeOffCheck check = survey.newCheck();
     Departure.Option option = confirm(shown, chosen, survey, check).orElse(null);

@@ -26,7 +26,7 @@ class AmendmentWordingTest {
       int oldLow, int oldHigh, int low, int high, boolean isAirborne, String verb) {
     assertThat(
             AmendmentWording.describe(
-                    area(low, high, 0, 60), List.of(area(oldLow, oldHigh, 0, 60)), isAirborne)
+                    area(low, high, 0, 60), List.of(area(oldLow, oldHigh, 0, 60)), isAirborne ? Instant.EPOCH : null)
                 .written()
                 .toString())
         .startsWith(verb);
@@ -35,20 +35,20 @@ class AmendmentWordingTest {
   @Test
   void newEndIsGivenWithTheNewStart() {
     assertThat(
-            AmendmentWording.describe(area(100, 120, 10, 30), List.of(area(100, 120, 0, 60)), false)
+            AmendmentWording.describe(area(100, 120, 10, 30), List.of(area(100, 120, 0, 60)), null)
                 .spoken()
                 .toString())
-        .containsSubsequence("start at", "00:10", "finish at", "00:30");
+        .isEqualTo("enter the area not before 0010, leave the area by 0030");
   }
 
   @Test
   void plannedMoveIsSpelledOutWithoutUrgency() {
     assertThat(
-            AmendmentWording.describe(area(210, 210, 0, 60), List.of(area(200, 200, 0, 60)), true)
+            AmendmentWording.describe(area(210, 210, 0, 60), List.of(area(200, 200, 0, 60)), Instant.EPOCH)
                 .spoken())
-        .hasToString("climb to flight level 210");
+        .hasToString("climb and maintain flight level 210");
     assertThat(AmendmentWording.speak("GND", "5000 ft AMSL"))
-        .hasToString("the block between the surface and altitude 5000 feet");
+        .hasToString("block the surface through altitude 5000 feet");
   }
 
   private static AmendmentWording.Version area(
@@ -60,7 +60,6 @@ class AmendmentWordingTest {
         Instant.ofEpochSecond(60 * startMinute),
         Instant.ofEpochSecond(60 * endMinute),
         false,
-        "area",
-        List.of());
+        "area", List.of(), "");
   }
 }

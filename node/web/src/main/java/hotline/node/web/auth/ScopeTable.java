@@ -55,7 +55,7 @@ final class ScopeTable {
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
       /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off
       /import /import/review /import/declare
-      /notices/*/reschedule /notices/*/take-off-time
+      /notices/*/reschedule /notices/*/take-off-time /notices/*/change
       """;
 
   private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";

@@ -1,0 +1,61 @@
+package hotline.flight;
+
+import hotline.airspace.Circle;
+import java.util.Collections;
+import java.util.Comparator;
+import hotline.airspace.Footprint;
+import java.util.stream.IntStream;
+import java.util.List;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+/** Approximates footprints by points on their edges. */
+final class Footprints {
+  private static final int CIRCLE_POINTS = 16;
+
+  /** How far a point may lie outside a footprint, because a leg that is cut anew has other corners. */
+  private static final long TOLERANCE_MM = 500_000;
+
+  private Footprints() {}
+
+  private static List<Position> pointsOf(Footprint footprint) {
+    return switch (footprint) {
+      case Outline outline -> outline.vertices();
+      case Circle circle ->
+          IntStream.range(0, CIRCLE_POINTS)
+              .mapToObj(i -> circle.centre().toward(360_000L * i / CIRCLE_POINTS, circle.radiusMm()))
+              .toList();
+    };
+  }
+
+  /** Returns whether the edge of a footprint lies within some others. */
+  static boolean areAround(List<Footprint> outer, Footprint inner) {
+    return outer.contains(inner) || pointsOf(inner).stream().allMatch(each -> contain(outer, each));
+  }
+
+  static boolean contain(List<Footprint> footprints, Position point) {
+    return footprints.stream().anyMatch(each -> each.distanceMm(point) <= TOLERANCE_MM);
+  }
+
+  /** Returns a circle that contains at least one footprint. */
+  static Circle circleAround(List<Footprint> footprints) {
+    if (footprints.stream().distinct().count() == 1 && footprints.getFirst() instanceof Circle circle) {
+      return circle;
+    }
+    List<Position> points = footprints.stream().flatMap(each -> pointsOf(each).stream()).toList();
+    Position one = farthest(points, points.getFirst());
+    Position other = farthest(points, one);
+    Position centre = between(one, other, 0.5);
+    // The edge of a circle bulges by 2 % between its points.
+    return new Circle(centre, Math.round(1.02 * (double) centre.distanceMm(farthest(points, centre))));
+  }
+
+  private static Position farthest(List<Position> points, Position from) {
+    return Collections.max(points, Comparator.comparingLong(from::distanceMm));
+  }
+
+  /** Returns the point at a fraction of the way from one position to another. */
+  static Position between(Position from, Position to, double fraction) {
+    long mm = Math.round(fraction * (double) from.distanceMm(to));
+    return mm == 0 ? from : from.toward(from.initialBearingMillidegrees(to), mm);
+  }
+}

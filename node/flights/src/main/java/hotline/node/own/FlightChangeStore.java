@@ -1,0 +1,105 @@
+package hotline.node.own;
+
+import java.util.concurrent.ConcurrentHashMap;
+import hotline.line.base.EntityId;
+import hotline.api.request.FlightChange;
+import java.io.IOException;
+import java.util.List;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import hotline.node.store.NodeDatabase;
+import hotline.line.base.NoticeRef;
+import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+/**
+ * Stores the changes that officers have made to flights in the air, until the pilot has been told
+ * and the change is recorded. Releases up to 0.9.0 ignore the table.
+ *
+ * <p>This class is thread-safe. Reading never waits for the disk.
+ */
+public final class FlightChangeStore {
+  static final String CREATE_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS flight_change (entity BLOB NOT NULL PRIMARY KEY, changes TEXT NOT NULL) STRICT";
+
+  private static final int UNTOLD_MAX = 20;
+
+  /**
+   * What a pilot has to be told about one change.
+   *
+   * @param atUs the whole minute at which it begins, or 0 for at once
+   * @param level the new level, or an empty text
+   * @param climbs 1 for a climb, -1 for a descent, and 0 if the direction is not certain
+   * @param place the point or the stay that it concerns, or an empty text
+   * @param untilUs the new end of a stay or a stop, or 0
+   */
+  public record Instruction(
+      FlightChange change, long atUs, String level, int climbs, String place, long untilUs, boolean isOnGround) {}
+
+  /**
+   * The changes of one flight.
+   *
+   * @param count the number of changes so far, which identifies the untold ones
+   * @param version the version of the notice that declares the latest change
+   * @param madeUs when the latest change was made
+   * @param untold the instructions that the pilot has yet to be given, oldest first
+   */
+  public record Changes(long count, long version, long madeUs, List<Instruction> untold) {
+    public static final Changes NONE = new Changes(0, 0, 0, List.of());
+
+    /** Returns these changes with a further one, which has no instruction if it only declares. */
+    public Changes followedBy(@Nullable Instruction next, long nextVersion, long nowUs) {
+      List<Instruction> all = Stream.concat(untold.stream(), Stream.ofNullable(next)).toList();
+      return new Changes(
+          count + (next == null ? 0 : 1), nextVersion, nowUs, all.subList(Math.max(0, all.size() - UNTOLD_MAX), all.size()));
+    }
+  }
+
+  private final NodeDatabase database;
+  private final Map<EntityId, Changes> changesByFlight = new ConcurrentHashMap<>();
+
+  FlightChangeStore(NodeDatabase database) throws IOException {
+    this.database = database;
+    for (var row :
+        database.read("SELECT entity, changes FROM flight_change", it -> Map.entry(it.getBytes(1), it.getString(2)))) {
+      try {
+        changesByFlight.put(new EntityId(row.getKey()), ExportedValues.read(row.getValue(), Changes.class));
+      } catch (RuntimeException e) {
+        LoggerFactory.getLogger(FlightChangeStore.class).warn("a change in flight in private.db is damaged", e);
+      }
+    }
+  }
+
+  public Changes of(EntityId flight) {
+    return changesByFlight.getOrDefault(flight, Changes.NONE);
+  }
+
+  public Map<EntityId, Changes> all() {
+    return Map.copyOf(changesByFlight);
+  }
+
+  /** Changes a flight's entry. The change is durable when this method returns. */
+  public synchronized void update(EntityId flight, UnaryOperator<Changes> change) throws IOException {
+    Changes next = change.apply(of(flight));
+    int _ =
+        database.executeUpdate("INSERT OR REPLACE INTO flight_change VALUES (?, ?)", flight.bytes(), ExportedValues.write(next));
+    changesByFlight.put(flight, next);
+  }
+
+  /** Removes the entries of all flights that can no longer be flown. */
+  void retain(Predicate<EntityId> isInUse) throws IOException {
+    for (EntityId each : List.copyOf(changesByFlight.keySet())) {
+      if (!isInUse.test(each)) {
+        int _ = database.executeUpdate("DELETE FROM flight_change WHERE entity = ?", (Object) each.bytes());
+        changesByFlight.remove(each);
+      }
+    }
+  }
+
+  /** Returns whether a flight has a change that its pilot or the record has yet to receive. */
+  boolean isOpen(NoticeRef flight) {
+    Changes changes = of(flight.entity());
+    return !changes.untold.isEmpty() || changes.version > flight.version();
+  }
+}

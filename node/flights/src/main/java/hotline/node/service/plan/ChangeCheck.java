@@ -1,0 +1,136 @@
+package hotline.node.service.plan;
+
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import java.util.Comparator;
+import hotline.planner.Displacement;
+import hotline.flight.FlightAirspace;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
+import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import hotline.line.notice.Notice;
+import hotline.api.RefusedException;
+import hotline.text.Sentence;
+import hotline.line.terms.Terms;
+import hotline.airspace.TimeInterval;
+import hotline.flight.Timing;
+import hotline.flight.KnownTraffic.Contact;
+import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
+import hotline.node.service.notice.InFlightAmendments.Option;
+
+/**
+ * Checks the options of one change in flight. Only what the flight does not meet already, at about
+ * the same time, is an obstacle. This class is not thread-safe.
+ */
+final class ChangeCheck {
+  /** How much earlier or later than before a conflict may be, and still be the same one. */
+  private static final long SAME_CONFLICT_US = 60_000_000;
+
+  /**
+   * What an option meets.
+   *
+   * @param gaps the reasons why more could be in its way
+   */
+  record Result(List<Contact> obstacles, List<Finding> remaining, List<Sentence> gaps, boolean blocksConflict) {
+    boolean isFree() {
+      return obstacles.isEmpty() && gaps.isEmpty();
+    }
+  }
+
+  private final TrafficSurvey.Factory node;
+  private final MovableFlight flight;
+  private final List<Sentence> blindSpots;
+  private final Terms terms;
+
+  ChangeCheck(TrafficSurvey.Factory node, Notice notice, List<Sentence> blindSpots) {
+    this.node = node;
+    flight = MovableFlight.load(notice, node);
+    this.blindSpots = blindSpots;
+    terms = node.terms();
+  }
+
+  FlownFlight flownOn(Option option) {
+    return flight.flown().with(FlightAirspace.exact(option.airspace().flown()), Timing.DECLARED);
+  }
+
+  /** Checks an option, after asking the other parties about it unless the flight is broad. */
+  Result enquireAndCheck(Option option) {
+    List<Sentence> failures = new ArrayList<>();
+    if (!option.airspace().isBroad()) {
+      try {
+        node.newSurvey(false)
+            .addFlightRetryingOnRateLimit(
+                new MovableFlight(flownOn(option), flight.notice(), Displacement.NONE, FlightLocks.BOTH, flight.entered(), false, flight.readAtUs(), false));
+      } catch (RefusedException e) {
+        failures.add(e.reply().sentence());
+      }
+    }
+    Result result = check(option);
+    failures.addAll(result.gaps);
+    return new Result(result.obstacles, result.remaining, failures, result.blocksConflict);
+  }
+
+  /** Checks an option against the stored answers. */
+  Result check(Option option) {
+    FlownFlight route = flownOn(option);
+    FlownFlight declared = route.with(option.airspace());
+    KnownTraffic traffic = node.traffic().around(declared, terms);
+    FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
+    // A late aircraft does not really meet what it meets at its declared time.
+    List<Contact> before =
+        traffic.compare(present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing())).contactsAfter(0).toList();
+    KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
+    Map<Boolean, List<Contact>> byNovelty = after.contactsAfter(0).collect(Collectors.partitioningBy(each -> isNew(each, before)));
+    List<Finding> unknown = after.unknownAfter(0).toList();
+    if (!unknown.isEmpty() && option.airspace().isBroad()) {
+      unknown = traffic.compare(declared, 0, unknown::contains).findingsAfter(0);
+    }
+    List<Sentence> gaps = new ArrayList<>(blindSpots);
+    gaps.add(node.traffic().name("board.why.not-known", unknown.stream()));
+    gaps.removeIf(Sentence::isEmpty);
+    boolean blocksConflict =
+        option.amends()
+            && option.airspace().isBroad()
+            && !traffic.compare(flight.flown(), 0, Finding::isDeclaredConflict).findingsAfter(0)
+                .containsAll(traffic.compare(declared, 0, Finding::isDeclaredConflict).findingsAfter(0));
+    return new Result(
+        byNovelty.getOrDefault(true, List.of()),
+        byNovelty.getOrDefault(false, List.of()).stream().map(Contact::finding).distinct().toList(),
+        gaps,
+        blocksConflict);
+  }
+
+  private boolean isNew(Contact contact, List<Contact> before) {
+    long coveredUs = Math.max(contact.times().startUs(), flight.readAtUs());
+    for (TimeInterval each :
+        before.stream()
+            .filter(it -> it.finding().source().equals(contact.finding().source()))
+            .map(it -> it.times().widenedBy(SAME_CONFLICT_US))
+            .sorted(Comparator.comparingLong(TimeInterval::startUs))
+            .toList()) {
+      coveredUs = each.startUs() <= coveredUs ? Math.max(coveredUs, each.endUs()) : coveredUs;
+    }
+    return coveredUs < contact.times().endUs();
+  }
+
+  /** Names each obstacle, with the time from which it is in the way. */
+  List<Sentence> describe(List<Contact> obstacles) {
+    Map<KnownTraffic.Source, Long> firstUs = new LinkedHashMap<>();
+    obstacles.stream()
+        .sorted(Comparator.comparingLong(each -> each.times().startUs()))
+        .forEachOrdered(each -> firstUs.putIfAbsent(each.finding().source(), Math.max(each.times().startUs(), flight.readAtUs())));
+    return firstUs.entrySet().stream()
+        .map(it -> Sentence.of("change.why", node.traffic().nameOf(it.getKey()), TakeOffAnswers.minuteOf(it.getValue())))
+        .toList();
+  }
+
+  /** Says that an option changes the flight alone, if it is meant to meet another. */
+  Sentence describeSeparation() {
+    return MoveCautions.describeSeparation(
+        flight.ref(), node.traffic().around(flight.flown(), terms).compare(flight.flown(), 0, it -> it.kind() == Kind.INTENDED).findingsAfter(0).stream(), node);
+  }
+}
