@@ -4,7 +4,11 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.Reply;
 import hotline.api.query.LineApi;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.Request;
+import hotline.api.request.TakeOffChoice;
 import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
@@ -134,7 +138,7 @@ class ChangeOfHostTest {
 
   @Test
   @LongTest
-  void movedSortieKeepsItsLegsOnTheNewLine() throws IOException {
+  void movedSortieKeepsItsLegsAndItsTakeOffOnTheNewLine() throws IOException {
     line.run(
         "south",
         "notice declare --broad --category transit --label S1 --start " + start + " --route",
@@ -146,6 +150,14 @@ class ChangeOfHostTest {
         "notice shift --feet 1000",
         ownFlight(line.api("south")).orElseThrow().reference());
     line.await("south", "the move", api -> ownFlight(api).orElseThrow().version() == 2);
+    String id = ownFlight(line.api("south")).orElseThrow().entity();
+    for (Request each :
+        List.of(
+            new NoticeRequest.Ready(id),
+            new NoticeRequest.AcceptTakeOff(id, TakeOffChoice.NOW, null))) {
+      assertThat(line.api("south").submit(each)).matches(Reply::done);
+    }
+    line.await("south", "the take-off", ChangeOfHostTest::hasTakenOff);
     FlightViews.Notice flight = ownFlight(line.api("south")).orElseThrow();
     awaitAllEntriesConfirmed();
     line.stop("north");
@@ -155,13 +167,21 @@ class ChangeOfHostTest {
     switchEast(terms);
     line.start("east");
     line.sign(terms, "east");
-    line.await("south", "the sortie", api -> ownFlight(api).isPresent());
+    line.await("south", "the sortie's take-off", ChangeOfHostTest::hasTakenOff);
+    line.await("south", "the warning", _ -> !line.warnings("south", "former-private").isEmpty());
+    assertThat(line.warnings("south", "former-private").getFirst().sentence().toString())
+        .contains("the pilot has not been told", "S1");
+    line.run("south", "line dismiss former-private");
 
     FlightViews.Notice again = ownFlight(line.api("south")).orElseThrow();
     assertThat(again.volumes()).isEqualTo(flight.volumes());
     assertThat(again.broad()).isEqualTo(flight.broad());
     assertThat(line.api("south").notices().enteredFlight(again.entity(), 1).orElseThrow().where())
         .contains("[FL230, stay 40 min, radius 10 NM] to 46.84 N 6.91 E [FL230, land]");
+  }
+
+  private static boolean hasTakenOff(LineApi api) {
+    return ownFlight(api).map(FlightViews.Notice::broad).map(each -> each.tookOff()).isPresent();
   }
 
   private void awaitKeepOutsAtSouth(String... expected) {

@@ -76,6 +76,39 @@ class NextLineCommandsTest {
     }
   }
 
+  @Test
+  void loadedSortieHasItsLegsAndLocksAndNamesWhatStaysBehind() throws IOException {
+    Path file = temp.resolve("notices.json");
+    try (TwoPartyLine line = new TwoPartyLine(temp).startBothNodes().agreeOnFirstTerms()) {
+      Path data = line.northData;
+      runSuccessfully(
+          "notice declare --category transit --label HAWK1 --start +120min --data",
+          data,
+          "--route",
+          Cli.singleArgument(
+              "46.00N 6.00E [take off 1465 ft, 300 kt] to 46.30N 8.00E [FL190, stay 20 min, 8 NM]"
+                  + " to 46.00N 6.00E [land 1465 ft]"));
+      String reference =
+          awaitJson(data, "notice list", all -> all.size() == 1).at("/0/reference").asString();
+      runSuccessfully("notice shift --feet 1000 --data", data, reference);
+      var _ = awaitJson(data, "notice list", all -> all.at("/0/version").asInt() == 2);
+      runSuccessfully("conflict lock --level --data", data, reference);
+      runSuccessfully("notice save --data", data, "--out", file);
+      runSuccessfully("notice end --data", data, reference);
+      var _ = awaitJson(data, "notice list", JsonNode::isEmpty);
+
+      assertThat(runSuccessfully("notice load --data", data, file).out())
+          .contains("Not carried over: the total of earlier moves.");
+
+      Path again = temp.resolve("again.json");
+      runSuccessfully("notice save --data", data, "--out", again);
+      JsonNode state = JsonMapper.shared().readTree(again).at("/0/privateState");
+      assertThat(state.at("/legs/points/0").asString()).contains("[FL200, stay 20 min");
+      assertThat(state.get("items").findValuesAsString("kind"))
+          .containsExactly("label", "legs", "locks");
+    }
+  }
+
   /** Declares and activates a notice with one volume and a path. */
   private void declareActiveNotice(Path data) throws IOException {
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(600);
@@ -148,6 +181,6 @@ class NextLineCommandsTest {
   }
 
   private static String readWithoutNoticeReferences(Path file) throws IOException {
-    return Files.readString(file).replaceAll("N-[0-9A-Z]{5}", "N");
+    return Files.readString(file).replaceAll("N-[0-9A-Z]{5}|\"entity\":\"[0-9a-f]+\"", "N");
   }
 }

@@ -17,7 +17,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
 import hotline.node.record.keys.SavedKeys;
 import hotline.node.store.StoredFiles;
-import hotline.node.succession.CarriedLegs;
+import hotline.node.succession.CarriedStates;
 import hotline.node.succession.CarryOver;
 import hotline.node.succession.CarryOverFolder;
 import hotline.node.succession.LineSwitch;
@@ -301,21 +301,24 @@ final class Succession {
     NodeConfigFile settings = nextSettings(next);
     Map<String, byte[]> stored = storedPartyFiles();
     CarryOverFolder earlier = new CarryOverFolder(config.data());
-    CarriedLegs earlierLegs = earlier.readLegs();
-    record Open(CarryOver own, CarriedLegs legs, OtherParties others) {}
+    record Open(CarryOver items, CarriedStates states, OtherParties others) {}
     Open open =
         FormerLine.readOffline(
             config,
-            node ->
-                new Open(
-                    FormerLine.openItems(node, config.data(), genesis, departingParties(next)),
-                    CarriedLegs.of(node.api(), earlierLegs),
-                    FormerLine.otherParties(node, next.genesis().parties())));
+            node -> {
+              CarryOver own =
+                  FormerLine.openItems(node, config.data(), genesis, departingParties(next));
+              CarryOver all =
+                  earlier.exists()
+                      ? own.withUnfinishedItemsOf(earlier.readItems(), earlier.readDone())
+                      : own;
+              return new Open(
+                  all,
+                  CarriedStates.of(node.api(), all, earlier.readStates()),
+                  FormerLine.otherParties(node, next.genesis().parties()));
+            });
 
-    CarryOver items =
-        earlier.exists()
-            ? open.own().withUnfinishedItemsOf(earlier.readItems(), earlier.readDone())
-            : open.own();
+    CarryOver items = open.items();
     OtherParties others =
         open.others().withUnfinishedItemsOf(earlier.readOtherParties(), earlier.readDone());
     LineSwitch.run(
@@ -335,7 +338,7 @@ final class Succession {
           }
           Files.write(incoming.resolve(LineFolder.GENESIS_FILE), next.genesis().encoded().encode());
           SecretFiles.write(incoming.resolve(NodeConfigFile.FILE_NAME), settings.toToml());
-          new CarryOverFolder(incoming).create(items, open.legs(), others, draft, next.encode());
+          new CarryOverFolder(incoming).create(items, open.states(), others, draft, next.encode());
         });
     return items;
   }

@@ -3,7 +3,9 @@ package hotline.cli.notice;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
+import hotline.api.query.PrivateStateApi.PrivateState;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.Request;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
@@ -13,6 +15,7 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.command.ProgressTicker;
 import hotline.cli.print.Output;
 import hotline.cli.print.Table;
+import hotline.node.own.FlightData;
 import hotline.node.succession.CarryOver.OpenFlight;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,16 +55,30 @@ abstract class NoticeTransferCommands {
   /** How long to wait for a notice to be recorded. */
   private static final Duration RECORDING_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A notice as it is stored in the file. */
-  record SavedNotice(String reference, String state, String end, NoticeRequest.Declare notice) {}
+  /** A notice as it is stored in the file. Releases up to 0.9.0 saved no private state. */
+  record SavedNotice(
+      String reference,
+      String state,
+      String end,
+      NoticeRequest.Declare notice,
+      @Nullable PrivateState privateState) {}
 
-  /** The result for one notice. {@code now} is its new reference, if it has one. */
-  record LoadResult(String reference, String now, String outcome) {}
+  /**
+   * The result for one notice.
+   *
+   * @param now its new reference, if it has one
+   * @param lost the kinds of private data that could not be carried
+   */
+  record LoadResult(String reference, String now, String outcome, List<String> lost) {
+    LoadResult(String reference, String now, String outcome) {
+      this(reference, now, outcome, List.of());
+    }
+  }
 
   @Command(
       footer = "hotline notice save --data north --out notices.json",
       description = {
-        "Writes this party's notices to a file, with their exact volumes and labels.",
+        "Writes this party's notices to a file, with their exact volumes and private data.",
         "The file is as confidential as they are. To declare them on another line, see notice load."
       })
   int save(
@@ -74,6 +92,7 @@ abstract class NoticeTransferCommands {
       footer = "hotline notice load --data north-2 notices.json",
       description = {
         "Declares the notices in a file written by notice save, each with its saved state.",
+        "It names any private data that it cannot carry.",
         "Notices that are already declared are not duplicated, so the command can safely be"
             + " repeated."
       })
@@ -111,7 +130,13 @@ abstract class NoticeTransferCommands {
 
   private static void printLoadResults(Output output, List<LoadResult> loaded) {
     Table table = new Table("WAS", "IS", "OUTCOME");
-    loaded.forEach(each -> table.addRow(each.reference(), each.now(), each.outcome()));
+    for (LoadResult each : loaded) {
+      String lost =
+          each.lost().isEmpty()
+              ? ""
+              : ". " + Sentence.of("private-state.lost", FlightData.describe(each.lost()));
+      table.addRow(each.reference(), each.now(), each.outcome() + lost);
+    }
     output.printTable(table, "There is no notice in the file.");
   }
 
@@ -123,9 +148,11 @@ abstract class NoticeTransferCommands {
       String reason = RefusalCodes.VOLUMES_MISSING + ": " + Sentence.of("notice.volumes-lost");
       return new LoadResult(saved.reference(), "", reason);
     }
+    PrivateState state = saved.privateState();
     Optional<FlightViews.Notice> existing = findIdenticalNotice(line, saved.notice());
     if (existing.isEmpty()) {
-      Reply reply = line.submit(OpenFlight.withChoice(saved.notice()));
+      Reply reply =
+          line.submit(OpenFlight.requestFor(saved.notice(), state == null ? null : state.legs()));
       if (!reply.done()) {
         return new LoadResult(saved.reference(), "", reply.code() + ": " + reply.sentence());
       }
@@ -135,19 +162,31 @@ abstract class NoticeTransferCommands {
       return new LoadResult(saved.reference(), "", "not recorded yet: run this command again");
     }
     FlightViews.Notice notice = existing.get();
-    if (saved.state().equals(ACCEPTED_STATE_NAME) || saved.state().equals(notice.state().name())) {
-      return new LoadResult(saved.reference(), notice.reference(), "declared");
+    List<Request> requests = new ArrayList<>();
+    if (state != null) {
+      requests.add(
+          new NoticeRequest.RestorePrivateState(notice.entity(), state.entity(), state.items()));
     }
-    Reply stateReply =
-        line.submit(
-            new NoticeRequest.ChangeState(
-                notice.entity(), RequestEnumParser.parse(NoticeStatus.class, saved.state())));
+    boolean changesState =
+        !saved.state().equals(ACCEPTED_STATE_NAME) && !saved.state().equals(notice.state().name());
+    if (changesState) {
+      requests.add(
+          new NoticeRequest.ChangeState(
+              notice.entity(), RequestEnumParser.parse(NoticeStatus.class, saved.state())));
+    }
+    for (Reply reply : requests.stream().map(line::submit).toList()) {
+      if (!reply.done()) {
+        return new LoadResult(saved.reference(), "", reply.code() + ": " + reply.sentence());
+      }
+    }
     return new LoadResult(
         saved.reference(),
-        stateReply.done() ? notice.reference() : "",
-        stateReply.done()
-            ? "declared, " + saved.state()
-            : stateReply.code() + ": " + stateReply.sentence());
+        notice.reference(),
+        changesState ? "declared, " + saved.state() : "declared",
+        line.privateStates()
+            .privateState(notice.entity())
+            .map(PrivateState::lost)
+            .orElse(List.of()));
   }
 
   private static Optional<FlightViews.Notice> awaitRecorded(
@@ -176,7 +215,8 @@ abstract class NoticeTransferCommands {
                 each.reference(),
                 each.state().name(),
                 each.end().toString(),
-                OpenFlight.declarationOf(each)))
+                OpenFlight.declarationOf(each),
+                line.privateStates().privateState(each.entity()).orElse(null)))
         .toList();
   }
 }

@@ -80,6 +80,7 @@ final class WarningTitles {
       case FORMER_SUSPENSION -> Sentence.of("todo.warning.former-suspension", party);
       case FORMER_UNDECLARED -> Sentence.of("todo.warning.former-undeclared", party);
       case FORMER_TRAFFIC -> Sentence.of("todo.warning.former-traffic");
+      case FORMER_PRIVATE -> Sentence.of("todo.warning.former-private");
       case FORMER_UNRECORDED, FORMER_PROPOSAL, FORMER_LINK, FORMER_STATUS ->
           Sentence.of("todo.warning.former-statements");
       case FORMER_UNREADABLE -> Sentence.of("todo.warning.former-unreadable");

@@ -18,6 +18,7 @@ import hotline.api.query.LayerApi;
 import hotline.api.query.OutlookApi;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.PositionApi;
+import hotline.api.query.PrivateStateApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.query.TakeOffApi;
 import hotline.api.view.BroadViews;
@@ -168,6 +169,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   }
 
   public final List<TakeOffApi.TakeOff> takeOffs = new CopyOnWriteArrayList<>();
+
+  @Override
+  public PrivateStateApi privateStates() {
+    return _ -> Optional.empty();
+  }
 
   @Override
   public TakeOffApi departures() {

@@ -116,6 +116,7 @@ class TemplateFormsTest {
             "Tell",
             "AcknowledgeUndeclared",
             "Accept",
+            "RestorePrivateState",
             "RunFeed",
             "Sequencer");
   }

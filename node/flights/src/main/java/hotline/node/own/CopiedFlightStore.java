@@ -1,6 +1,6 @@
 package hotline.node.own;
 
-import hotline.api.query.PrivateStateApi.PrivateItem;
+import hotline.api.request.NoticeRequest.PrivateItem;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.node.store.NodeDatabase;

@@ -30,6 +30,7 @@ import hotline.api.query.PhraseReviewApi;
 import hotline.api.query.PlanApi;
 import hotline.api.query.PointApi;
 import hotline.api.query.PositionApi;
+import hotline.api.query.PrivateStateApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.query.ProximityApi;
 import hotline.api.query.TakeOffApi;
@@ -424,6 +425,11 @@ public final class NodeApi implements LineApi {
   @Override
   public FlightAttentionApi flightAttention() {
     return requireRequestService().flightAttention;
+  }
+
+  @Override
+  public PrivateStateApi privateStates() {
+    return requireRequestService().privateStates;
   }
 
   @Override

@@ -74,6 +74,7 @@ import hotline.node.service.notice.NearbyDangers;
 import hotline.node.service.notice.NoticeFollowUp;
 import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.PrivateStateService;
 import hotline.node.service.notice.TakeOffList;
 import hotline.node.service.notice.TrafficCollector;
 import hotline.node.service.notice.UndeclaredFlights;
@@ -133,6 +134,7 @@ public final class RequestService implements Closeable {
   private final LocalShifts localShifts;
   private final OwnMeetings ownMeetings;
   private final ArrangementService arrangements;
+  final PrivateStateService privateStates;
   final PlanService planner;
   final OutlookService outlooks;
   final RunningTasks runningTasks;
@@ -224,6 +226,7 @@ private final ChangeService changes;
     localShifts = new LocalShifts(context, store, flown);
     ownMeetings = new OwnMeetings(context, store, services.notices, flown);
     arrangements = new ArrangementService(context, store, services.conflicts, messages);
+    privateStates = new PrivateStateService(context, store, services.notices);
     asFlown = new AsFlownAmendments(context, store, services.notices, planning);
     keyedDeclarations =
         new KeyedDeclarations(
@@ -451,6 +454,7 @@ case NoticeRequest.ChangeInFlight change -> changes.check(change);
       case NoticeRequest.AcceptTakeOff option -> changes.accept(option);
       case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
+      case NoticeRequest.RestorePrivateState state -> privateStates.restore(state);
       case NoticeRequest.ChangeState change -> services.notices.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);

@@ -4,12 +4,14 @@ import hotline.api.Reply;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.NoticeRequest.PrivateItem;
 import hotline.api.request.Request;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.node.base.Warnings;
+import hotline.node.own.FlightData;
 import hotline.node.succession.CarryOver.OpenFlight;
 import hotline.safetynet.flight.MemberNames;
 import hotline.text.Sentence;
@@ -21,10 +23,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Declares this party's open flights from the former line again on the new line, each with its
- * exact volumes, label, state and aircraft identifiers. A flight counts as done only once it is in
+ * exact volumes, label, state and {@link FlightData}. A flight counts as done only once it is in
  * the record, and a flight that is already there is not declared twice. A warning lists the flights
  * that are not done yet. This class is not thread-safe, except for {@link #pendingNames}.
  */
@@ -35,11 +38,14 @@ final class CarriedFlights {
   /** The maximum number of times that a flight is declared without appearing in the record. */
   private static final int ATTEMPTS_MAX = 3;
 
+  /** Begins the codes that note a loss, which continue with a kind, a space and a flight's id. */
+  private static final String LOST_PREFIX = "lost ";
+
   private final LineApi api;
   private final Warnings warnings;
   private final CarryOverProgress progress;
   private final List<OpenFlight> flights;
-  private final CarriedLegs legs;
+  private final CarriedStates states;
   private final Map<String, Sentence> refusalsByEntity = new LinkedHashMap<>();
   private final Map<String, Integer> attemptsByEntity = new HashMap<>();
   private volatile List<OpenFlight> latestPending;
@@ -49,8 +55,8 @@ final class CarriedFlights {
       Warnings warnings,
       CarryOverProgress progress,
       List<OpenFlight> flights,
-      CarriedLegs legs) {
-    this.legs = legs;
+      CarriedStates states) {
+    this.states = states;
     this.api = api;
     this.warnings = warnings;
     this.progress = progress;
@@ -150,12 +156,15 @@ final class CarriedFlights {
         refusalsByEntity.put(flight.entity(), Sentence.EMPTY);
       } else if (notice == null) {
         submitted.add(flight);
-        requests.add(legs.requestFor(flight));
+        requests.add(
+            OpenFlight.requestFor(
+                flight.declaration(), states.legs().byFlight().get(flight.entity())));
+      } else if (restorePrivateState(flight, notice, done) instanceof Reply refusal) {
+        refusalsByEntity.put(flight.entity(), refusal.sentence());
       } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
         submitted.add(flight);
         requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));
       } else {
-        identifyAircraft(flight, notice);
         done.add(flight.code());
       }
     }
@@ -174,7 +183,50 @@ final class CarriedFlights {
     return attemptsByEntity.merge(flight.entity(), 1, Integer::sum) <= ATTEMPTS_MAX;
   }
 
-  /** Restores the aircraft's identifiers. A track's id is omitted, because a restart changes it. */
+  /**
+   * Restores the private state of a recorded flight, and returns the refusal if that fails.
+   *
+   * @param done receives a code for each kind of data that has stayed behind
+   */
+  private @Nullable Reply restorePrivateState(
+      OpenFlight flight, FlightViews.Notice notice, List<String> done) {
+    List<PrivateItem> items = states.items().byFlight().get(flight.entity());
+    if (items == null) {
+      identifyAircraft(flight, notice);
+      return null;
+    }
+    Reply reply =
+        api.submit(new NoticeRequest.RestorePrivateState(notice.entity(), flight.entity(), items));
+    api.privateStates().privateState(notice.entity()).stream()
+        .flatMap(state -> state.lost().stream())
+        .forEach(kind -> done.add(LOST_PREFIX + kind + " " + flight.entity()));
+    return reply.done() ? null : reply;
+  }
+
+  /** Names each kind of private data that has stayed behind, with the flights that had it. */
+  Sentence describeLostData() {
+    Map<String, String> namesById = new HashMap<>();
+    flights.forEach(each -> namesById.put(each.entity(), each.name()));
+    Map<String, List<String>> namesByKind = new LinkedHashMap<>();
+    for (String loss : progress.doneAfter(LOST_PREFIX)) {
+      int space = loss.indexOf(' ');
+      String name = namesById.get(loss.substring(space + 1));
+      if (space > 0 && name != null) {
+        namesByKind.computeIfAbsent(loss.substring(0, space), _ -> new ArrayList<>()).add(name);
+      }
+    }
+    List<Sentence> losses = new ArrayList<>();
+    namesByKind.forEach((kind, names) ->
+        losses.add(
+            Sentence.of(
+                "warning.former-private",
+                FlightData.describe(kind),
+                names.size(),
+                names.stream().limit(NAMES_IN_WARNING_MAX).toList())));
+    return Sentence.join(" ", losses);
+  }
+
+  /** Restores the aircraft's identifiers, which is all that releases up to 0.9.0 have saved. */
   private void identifyAircraft(OpenFlight flight, FlightViews.Notice notice) {
     ConformanceViews.FlownBy aircraft = flight.flownBy();
     if (aircraft != null) {

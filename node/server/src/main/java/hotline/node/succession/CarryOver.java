@@ -107,11 +107,15 @@ public record CarryOver(
     }
 
     /**
-     * Returns a saved declaration with an explicit choice of exact or broad, so that the party's
-     * default does not apply to it.
+     * Returns the request that declares a saved flight again, with its legs if it has any. It
+     * chooses exact or broad explicitly, so that the party's default does not apply.
      */
-    public static NoticeRequest.Declare withChoice(NoticeRequest.Declare saved) {
-      return saved.toBuilder().broad(Boolean.TRUE.equals(saved.broad())).build();
+    public static NoticeRequest.Declare requestFor(
+        NoticeRequest.Declare saved, NoticeRequest.@Nullable Route legs) {
+      return saved.toBuilder()
+          .broad(Boolean.TRUE.equals(saved.broad()))
+          .route(legs == null ? saved.route() : legs)
+          .build();
     }
 
     private static List<NoticeRequest.Volume> toRequests(List<FlightViews.Volume> volumes) {
@@ -139,6 +143,7 @@ public record CarryOver(
                 WarningKind.FORMER_LINK.code(),
                 WarningKind.FORMER_STATUS.code(),
                 WarningKind.FORMER_TRAFFIC.code(),
+                WarningKind.FORMER_PRIVATE.code(),
                 WarningKind.FORMER_UNRECORDED.code()),
             stops.stream().map(StopInEffect::code))
         .toList();

@@ -3,6 +3,8 @@ package hotline.node.succession;
 import hotline.line.terms.Terms;
 import hotline.node.keys.SecretFiles;
 import hotline.node.store.StoredFiles;
+import hotline.node.succession.CarriedStates.Items;
+import hotline.node.succession.CarriedStates.Legs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,13 +12,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Manages the folder {@code carry-over}, which exists if the current line continues a former one.
- * It holds the {@link CarryOver}, its {@link CarriedLegs}, the {@link OtherParties}, the draft of
+ * It holds the {@link CarryOver}, its {@link CarriedStates}, the {@link OtherParties}, the draft of
  * the first terms, the host's line file and the list of steps that are done. Only that list
  * changes. Both the node and the command line append to it.
  */
@@ -27,6 +30,7 @@ public final class CarryOverFolder {
   private static final String ITEMS_FILE = "items.json";
   private static final String OTHERS_FILE = "others.json";
   private static final String LEGS_FILE = "legs.json";
+  private static final String PRIVATE_FILE = "private.json";
   private static final String TERMS_FILE = "terms.cbor";
   private static final String LINE_FILE = "host.line";
   private static final String DONE_FILE = "done";
@@ -43,13 +47,15 @@ public final class CarryOverFolder {
 
   /** Creates the folder. The caller must sync it. */
   public void create(
-      CarryOver items, CarriedLegs legs, OtherParties others, Terms draft, byte[] lineFile)
+      CarryOver items, CarriedStates states, OtherParties others, Terms draft, byte[] lineFile)
       throws IOException {
     SecretFiles.createEmptyFolder(folder);
     SecretFiles.write(folder.resolve(ITEMS_FILE), JsonMapper.shared().writeValueAsString(items));
     SecretFiles.write(folder.resolve(OTHERS_FILE), JsonMapper.shared().writeValueAsString(others));
     SecretFiles.write(
-        folder.resolve(LEGS_FILE), JsonMapper.shared().writeValueAsString(legs.limitedTo(items)));
+        folder.resolve(LEGS_FILE), JsonMapper.shared().writeValueAsString(states.legs()));
+    SecretFiles.write(
+        folder.resolve(PRIVATE_FILE), JsonMapper.shared().writeValueAsString(states.items()));
     SecretFiles.write(folder.resolve(DONE_FILE), "");
     Files.write(folder.resolve(TERMS_FILE), draft.encode());
     Files.write(folder.resolve(LINE_FILE), lineFile);
@@ -65,10 +71,12 @@ public final class CarryOverFolder {
     return StoredFiles.exists(file) ? readJson(file, OtherParties.class) : OtherParties.NONE;
   }
 
-  /** Returns the legs of the carried sorties. Releases up to 0.8.0 did not store them. */
-  public CarriedLegs readLegs() throws IOException {
-    Path file = folder.resolve(LEGS_FILE);
-    return StoredFiles.exists(file) ? readJson(file, CarriedLegs.class) : CarriedLegs.NONE;
+  public CarriedStates readStates() throws IOException {
+    Path legs = folder.resolve(LEGS_FILE);
+    Path items = folder.resolve(PRIVATE_FILE);
+    return new CarriedStates(
+        StoredFiles.exists(legs) ? readJson(legs, Legs.class) : new Legs(Map.of()),
+        StoredFiles.exists(items) ? readJson(items, Items.class) : new Items(Map.of()));
   }
 
   private static <T> T readJson(Path file, Class<T> type) throws IOException {

@@ -32,6 +32,15 @@ final class CarryOverProgress {
     return doneCodes.contains(code);
   }
 
+  /** Returns the rest of each code that is done and has a prefix. */
+  List<String> doneAfter(String prefix) {
+    return doneCodes.stream()
+        .filter(each -> each.startsWith(prefix))
+        .map(each -> each.substring(prefix.length()))
+        .sorted()
+        .toList();
+  }
+
   void markDone(String code) {
     markDone(List.of(code));
   }

@@ -85,7 +85,7 @@ public final class CarryOverService implements Closeable {
     progress = new CarryOverProgress(folder);
     progress.refresh();
     stops = new CarriedStops(api, warnings, progress, items.stops());
-    flights = new CarriedFlights(api, warnings, progress, items.flights(), folder.readLegs());
+    flights = new CarriedFlights(api, warnings, progress, items.flights(), folder.readStates());
     awaitedParties = new AwaitedParties(api, warnings, progress, folder.readOtherParties());
     loop = threads.newLoop("change of line", this::runIteration);
   }
@@ -175,6 +175,7 @@ public final class CarryOverService implements Closeable {
             .toList();
     List<String> unrecorded = items.unrecorded();
     boolean cleared = updateReminder(WarningKind.FORMER_TRAFFIC, Sentence.join(" ", departed));
+    cleared &= updateReminder(WarningKind.FORMER_PRIVATE, flights.describeLostData());
     cleared &=
         updateReminder(
             WarningKind.FORMER_UNRECORDED,

@@ -31,6 +31,9 @@ final class SampleRequestBodies {
           Map.entry("post-notices-exact", "{}"),
           Map.entry("post-notices-retime", "{\"seconds\": 420}"),
           Map.entry("post-notices-meeting", "{\"other\": \"N-23456\", \"intended\": true}"),
+          Map.entry(
+              "post-notices-private-state",
+              "{\"former\": \"00\", \"items\": [{\"kind\": \"legs\", \"value\": \"\"}]}"),
           Map.entry("post-notices-ready", ""),
           Map.entry("post-notices-take-off", "{\"choice\": \"WAIT\"}"),
           Map.entry("post-notices-find-shift", ""),

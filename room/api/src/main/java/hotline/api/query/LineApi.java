@@ -59,6 +59,8 @@ public interface LineApi
 
   TakeOffApi departures();
 
+  PrivateStateApi privateStates();
+
   GuidanceApi guidance();
 
   OutlookApi outlooks();

@@ -1,13 +1,14 @@
 package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.NoticeRequest.PrivateItem;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The query for what only this node knows about a flight, in a form that can be taken to another
- * line.
+ * line. {@link NoticeRequest.RestorePrivateState} attaches it to the flight's copy there.
  */
 public interface PrivateStateApi {
   /** Returns the private state of one of this party's flights that has not ended. */
@@ -26,11 +27,4 @@ public interface PrivateStateApi {
       NoticeRequest.@Nullable Route legs,
       List<PrivateItem> items,
       List<String> lost) {}
-
-  /**
-   * One kind of private data of a flight.
-   *
-   * @param value text that only a node interprets
-   */
-  record PrivateItem(String kind, String value) {}
 }

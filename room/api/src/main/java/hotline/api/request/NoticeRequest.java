@@ -252,6 +252,27 @@ public sealed interface NoticeRequest extends Request {
   record MarkMeeting(String entity, String other, boolean intended) implements NoticeRequest {}
 
   /**
+   * Attaches the private state of a flight on another line to its copy on this one. Nothing is sent
+   * to other parties. Repeating the request changes nothing, so it cannot undo a later decision.
+   *
+   * @param former the flight's id on the other line
+   * @param items the items that {@code PrivateStateApi} returned there
+   */
+  @Operation(
+      path = "/notices/{entity}/private-state",
+      summary = "Restore the private state of a flight from another line; nothing is sent",
+      right = Right.SPEAK)
+  record RestorePrivateState(String entity, String former, List<PrivateItem> items)
+      implements NoticeRequest {}
+
+  /**
+   * One kind of private data of a flight.
+   *
+   * @param value text that only a node interprets
+   */
+  record PrivateItem(String kind, String value) {}
+
+  /**
    * States that a flight is still on the ground, and checks it for a take-off now. The flight does
    * not change, and {@code TakeOffApi} lists the answer. Nothing is sent for a broad flight.
    */

@@ -88,7 +88,7 @@ class SortiesTest {
     FlightViews.Notice moved = line.findNotice(line.north(), flight);
     EnteredFlight entered = line.north().notices().enteredFlight(flight, 2).orElseThrow();
     NoticeRequest.Declare copy =
-        CarryOver.OpenFlight.withChoice(CarryOver.OpenFlight.declarationOf(moved));
+        CarryOver.OpenFlight.requestFor(CarryOver.OpenFlight.declarationOf(moved), null);
 
     FlightViews.Notice whole =
         declare(copy.toBuilder().label("WHOLE").route(legs(entered.where(), entered)).build());

@@ -29,6 +29,7 @@ final class ScopeTable {
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /take-offs /notices/*/take-off /notices/*/take-off-time /conflicts/*/arrangement
+      /notices/*/private-state
       /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /points /points/csv
@@ -55,7 +56,7 @@ final class ScopeTable {
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
       /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off
       /import /import/review /import/declare
-      /notices/*/reschedule /notices/*/take-off-time /notices/*/change
+      /notices/*/reschedule /notices/*/take-off-time /notices/*/change /notices/*/private-state
       """;
 
   private static final String URGENT_ROUTES = "/stop /messages /messages/*/details /keep-out";
