@@ -1,13 +1,12 @@
 package hotline.cli.notice;
 
-import hotline.api.request.FlightChange;
-import java.util.function.Function;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.request.TakeOffChoice;
@@ -20,6 +19,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,23 +49,39 @@ abstract class TakeOffCommands extends GuidanceCommands {
       })
   int change(
       @Mixin NodeOptions node,
-      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.") String reference,
-      @Parameters(paramLabel = "CHANGE", description = "One of: level, stay, leave, return, divert, declare.") String change,
-      @Option(names = "--level", paramLabel = "LEVEL", description = "The new level or band.") @Nullable String level,
-      @Option(names = "--later-legs", description = "Give the later legs the new level too.") boolean laterLegs,
-      @Option(names = "--minutes", paramLabel = "N", description = "How much longer it stays.") @Nullable Long minutes,
-      @Option(names = "--place", paramLabel = "PLACE", description = "Where a diversion lands.") @Nullable String place) {
+      @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
+          String reference,
+      @Parameters(
+              paramLabel = "CHANGE",
+              description = "One of: level, stay, leave, return, divert, declare.")
+          String change,
+      @Option(names = "--level", paramLabel = "LEVEL", description = "The new level or band.")
+          @Nullable String level,
+      @Option(names = "--later-legs", description = "Give the later legs the new level too.")
+          boolean laterLegs,
+      @Option(names = "--minutes", paramLabel = "N", description = "How much longer it stays.")
+          @Nullable Long minutes,
+      @Option(names = "--place", paramLabel = "PLACE", description = "Where a diversion lands.")
+          @Nullable String place) {
     return check(
         node,
         reference,
-        entity -> new NoticeRequest.ChangeInFlight(entity, RequestEnumParser.parse(FlightChange.class, change), level, laterLegs, minutes, place));
+        entity ->
+            new NoticeRequest.ChangeInFlight(
+                entity,
+                RequestEnumParser.parse(FlightChange.class, change),
+                level,
+                laterLegs,
+                minutes,
+                place));
   }
 
-  private static int check(NodeOptions node, String reference, Function<String, NoticeRequest> request) {
+  private static int check(
+      NodeOptions node, String reference, Function<String, NoticeRequest> request) {
     return node.withClientPrintingRefusal(line -> {
       String entity = NoticeCommand.findNotice(line, reference).entity();
       Reply reply = line.submit(request.apply(entity));
-if (!reply.done()) {
+      if (!reply.done()) {
         throw new RefusedException(reply);
       }
       TakeOff flight =
@@ -125,7 +141,8 @@ if (!reply.done()) {
   @Command(
       name = "take-off",
       footer = "hotline notice take-off --data north N-GR7SJ wait",
-      description = "Accepts an option that \"notice ready\" or \"notice change\" has just offered.")
+      description =
+          "Accepts an option that \"notice ready\" or \"notice change\" has just offered.")
   int takeOff(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")

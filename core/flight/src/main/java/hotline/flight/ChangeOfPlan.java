@@ -1,21 +1,22 @@
 package hotline.flight;
 
-import java.util.ArrayList;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
-import hotline.line.commitment.ExactVolume;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
-import hotline.planner.LevelChange;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import hotline.airspace.Outline;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
-import java.util.stream.Stream;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import hotline.line.commitment.ExactVolume;
+import hotline.planner.LevelChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The moment at which an airborne aircraft is given a new plan. It computes the volumes that the
  * new plan lacks: the old plan until the pilot can have reacted, and the way from there to the new
@@ -49,7 +50,7 @@ public record ChangeOfPlan(
   /** How far an aircraft that keeps its level may be reported from it. */
   private static final long LEVEL_TOLERANCE_FEET = 200;
 
-  private static final long PIECE_MM = 20 * NM_MM;
+  private static final long PIECE_MM = 10 * NM_MM;
   private static final int PIECES_MAX = 12;
   private static final long OUTLINE_MAX_MM = 60 * NM_MM;
   private static final int FLOWN_VOLUMES_MAX = 48;
@@ -60,7 +61,11 @@ public record ChangeOfPlan(
    * @param pressureFeet null if it reports no level
    */
   public record Sighting(
-      Position position, @Nullable Integer pressureFeet, long climbFeetPerMinute, double knots, long ageUs) {}
+      Position position,
+      @Nullable Integer pressureFeet,
+      long climbFeetPerMinute,
+      double knots,
+      long ageUs) {}
 
   /** The point to which the aircraft flies next, with the half-width of its airspace there. */
   private record Target(Position position, double knots, long halfWidthMm, long marginUs) {}
@@ -76,7 +81,8 @@ public record ChangeOfPlan(
    */
   public List<ExactVolume> additionsTo(FlownRoute next) {
     List<ExactVolume> kept = missingFrom(next, Long.MIN_VALUE);
-    List<ExactVolume> all = new ArrayList<>(kept.subList(Math.max(0, kept.size() - FLOWN_VOLUMES_MAX), kept.size()));
+    List<ExactVolume> all =
+        new ArrayList<>(kept.subList(Math.max(0, kept.size() - FLOWN_VOLUMES_MAX), kept.size()));
     all.addAll(wayTo(next, null));
     return all;
   }
@@ -87,7 +93,8 @@ public record ChangeOfPlan(
    * @param turnsFrom where the aircraft may be when it turns to a new leg, or null if it does not
    */
   public List<ExactVolume> additionsTo(FlownRoute next, @Nullable Circle turnsFrom) {
-    return Stream.concat(missingFrom(next, nowUs).stream(), wayTo(next, turnsFrom).stream()).toList();
+    return Stream.concat(missingFrom(next, nowUs).stream(), wayTo(next, turnsFrom).stream())
+        .toList();
   }
 
   /** Returns the old volumes between a time and the pilot's reaction that the new plan lacks. */
@@ -137,16 +144,33 @@ public record ChangeOfPlan(
             && (seen != null
                 ? Footprints.contain(places, seen.position)
                 : footprintsOf(during(present, fromUs, fromUs + 1)).stream()
-                    .allMatch(each -> Footprints.areAround(footprintsOf(during(next.volumes(), fromUs - 3 * MINUTE_US, fromUs + 3 * MINUTE_US)), each)));
+                    .allMatch(each ->
+                        Footprints.areAround(
+                            footprintsOf(
+                                during(
+                                    next.volumes(),
+                                    fromUs - 3 * MINUTE_US,
+                                    fromUs + 3 * MINUTE_US)),
+                            each)));
     long feetPerMinute =
-        next.sortie() == null ? LevelChange.FEET_PER_MINUTE : next.sortie().assumptions().slowestFeetPerMinute();
-    var climb = new Climb(heights, feetPerMinute, hullOf(meanwhile.isEmpty() ? List.of(ahead.getFirst()) : meanwhile));
+        next.sortie() == null
+            ? LevelChange.FEET_PER_MINUTE
+            : next.sortie().assumptions().slowestFeetPerMinute();
+    var climb =
+        new Climb(
+            heights,
+            feetPerMinute,
+            hullOf(meanwhile.isEmpty() ? List.of(ahead.getFirst()) : meanwhile));
     List<ExactVolume> way = new ArrayList<>();
     for (ExactVolume each : during(ahead, fromUs, climb.arrivalUs())) {
       TimeInterval times = each.volume().times();
       long startUs = Math.max(fromUs, times.startUs());
       way.add(
-          block(each.volume().footprint(), climb.widen(heightsOf(each), startUs), startUs, Math.min(climb.arrivalUs(), each.occupiedTimes().endUs())));
+          block(
+              each.volume().footprint(),
+              climb.widen(heightsOf(each), startUs),
+              startUs,
+              Math.min(climb.arrivalUs(), each.occupiedTimes().endUs())));
     }
     if (!isOnRoute) {
       Target target = targetOf(next, ahead);
@@ -154,7 +178,9 @@ public record ChangeOfPlan(
           seen != null
               ? new Circle(
                   seen.position,
-                  distanceMm(seen.knots, REACTION_US + seen.ageUs) + Turn.of(Math.max(1, seen.knots), 180).overshootMm() + NM_MM)
+                  distanceMm(seen.knots, REACTION_US + seen.ageUs)
+                      + Turn.of(Math.max(1, seen.knots), 180).overshootMm()
+                      + NM_MM)
               : turnsFrom != null ? turnsFrom : Footprints.circleAround(footprintsOf(present));
       way.addAll(funnel(start, target, ahead, climb));
     }
@@ -169,12 +195,15 @@ public record ChangeOfPlan(
       return Objects.requireNonNull(planned);
     }
     long climbFeet = reported.climbFeetPerMinute * (REACTION_US + reported.ageUs) / MINUTE_US;
-    var measured = new Heights(Datum.STANDARD_PRESSURE, feet + Math.min(0, climbFeet), feet + Math.max(0, climbFeet));
+    var measured =
+        new Heights(
+            Datum.STANDARD_PRESSURE, feet + Math.min(0, climbFeet), feet + Math.max(0, climbFeet));
     if (planned == null) {
       return measured;
     }
     Heights allowed = planned.asPressure(datumMarginFeet);
-    if (feet < allowed.floor() - LEVEL_TOLERANCE_FEET || feet > allowed.ceiling() + LEVEL_TOLERANCE_FEET) {
+    if (feet < allowed.floor() - LEVEL_TOLERANCE_FEET
+        || feet > allowed.ceiling() + LEVEL_TOLERANCE_FEET) {
       // The aircraft is off its level, and may be on its way back to it.
       return measured.including(allowed, 0);
     }
@@ -197,14 +226,17 @@ public record ChangeOfPlan(
       this.feetPerMinute = feetPerMinute;
       Heights all = from.including(to, datumMarginFeet);
       Heights target = all.datum() == to.datum() ? to : to.asPressure(datumMarginFeet);
-      long beyondFeet = Math.max(target.floorFeet() - all.floorFeet(), all.ceilingFeet() - target.ceilingFeet());
+      long beyondFeet =
+          Math.max(target.floorFeet() - all.floorFeet(), all.ceilingFeet() - target.ceilingFeet());
       // Converting a height makes it uncertain, which can hide a real difference.
       feet = from.datum() == to.datum() ? beyondFeet : from.feetTo(to, datumMarginFeet);
     }
 
     /** Returns when the aircraft is at its new level at the latest. */
     long arrivalUs() {
-      return feet == 0 ? Long.MIN_VALUE : fromUs + REACTION_US + Math.ceilDiv(feet * MINUTE_US, feetPerMinute);
+      return feet == 0
+          ? Long.MIN_VALUE
+          : fromUs + REACTION_US + Math.ceilDiv(feet * MINUTE_US, feetPerMinute);
     }
 
     /** Returns some heights of the new plan, with those at which the aircraft may still be. */
@@ -213,7 +245,8 @@ public record ChangeOfPlan(
         return planned;
       }
       Heights all = planned.including(from, datumMarginFeet);
-      Heights target = all.datum() == planned.datum() ? planned : planned.asPressure(datumMarginFeet);
+      Heights target =
+          all.datum() == planned.datum() ? planned : planned.asPressure(datumMarginFeet);
       long gainedFeet = Math.max(0, atUs - fromUs - REACTION_US) * feetPerMinute / MINUTE_US;
       return new Heights(
           all.datum(),
@@ -228,14 +261,23 @@ public record ChangeOfPlan(
     Sortie sortie = next.sortie();
     for (int i = 0; sortie != null && i < sortie.legs().size(); i++) {
       Sortie.Leg leg = sortie.legs().get(i);
-      if (!leg.isStay() && leg.startUs() <= atUs && (leg.endUs() > atUs || leg.startUs() >= fromUs)) {
+      if (!leg.isStay()
+          && leg.startUs() <= atUs
+          && (leg.endUs() > atUs || leg.startUs() >= fromUs)) {
         Position from = i == 0 ? sortie.origin() : sortie.legs().get(i - 1).place();
         return new Target(
-            leg.place(), knotsOf(from, leg.place(), leg.endUs() - leg.startUs()), halfWidthMm(ahead, leg.place()), sortie.assumptions().timeMarginUs());
+            leg.place(),
+            knotsOf(from, leg.place(), leg.endUs() - leg.startUs()),
+            halfWidthMm(ahead, leg.place()),
+            sortie.assumptions().timeMarginUs());
       }
     }
     List<PathPoint> points =
-        ahead.stream().takeWhile(each -> each.path() != null).flatMap(each -> Objects.requireNonNull(each.path()).points().stream()).distinct().toList();
+        ahead.stream()
+            .takeWhile(each -> each.path() != null)
+            .flatMap(each -> Objects.requireNonNull(each.path()).points().stream())
+            .distinct()
+            .toList();
     if (points.size() < 2 || points.getFirst().timeUs() > atUs) {
       Circle area = Footprints.circleAround(List.of(ahead.getFirst().volume().footprint()));
       return new Target(area.centre(), 0, 0, 0);
@@ -247,20 +289,27 @@ public record ChangeOfPlan(
     PathPoint from = points.get(end - 1);
     PathPoint to = points.get(end);
     return new Target(
-        to.position(), knotsOf(from.position(), to.position(), to.timeUs() - from.timeUs()), halfWidthMm(ahead, to.position()), REACTION_US);
+        to.position(),
+        knotsOf(from.position(), to.position(), to.timeUs() - from.timeUs()),
+        halfWidthMm(ahead, to.position()),
+        REACTION_US);
   }
 
   private static boolean turnsAt(List<PathPoint> points, int index) {
     Position before = points.get(index - 1).position();
     Position at = points.get(index).position();
     Position after = points.get(index + 1).position();
-    return (double) before.distanceMm(after) < 0.999 * (double) (before.distanceMm(at) + at.distanceMm(after));
+    return (double) before.distanceMm(after)
+        < 0.999 * (double) (before.distanceMm(at) + at.distanceMm(after));
   }
 
   /** Returns how far the corridor of the new plan reaches beyond a point of its centre line. */
   private static long halfWidthMm(List<ExactVolume> ahead, Position point) {
     return ahead.stream()
-        .flatMap(each -> each.volume().footprint() instanceof Outline it && it.contains(point) ? Stream.of(it) : Stream.empty())
+        .flatMap(each ->
+            each.volume().footprint() instanceof Outline it && it.contains(point)
+                ? Stream.of(it)
+                : Stream.empty())
         .flatMapToLong(each -> each.vertices().stream().mapToLong(point::distanceMm))
         .min()
         .orElse(NM_MM);
@@ -270,7 +319,8 @@ public record ChangeOfPlan(
    * Returns the blocks that contain every straight flight from a circle to the target. Without a
    * speed, the aircraft may be anywhere in them until the slowest one has arrived.
    */
-  private List<ExactVolume> funnel(Circle start, Target target, List<ExactVolume> ahead, Climb climb) {
+  private List<ExactVolume> funnel(
+      Circle start, Target target, List<ExactVolume> ahead, Climb climb) {
     long lengthMm = start.centre().distanceMm(target.position);
     boolean isTimed = target.knots >= 1;
     double knots = isTimed ? target.knots : SLOWEST_KNOTS;
@@ -283,18 +333,48 @@ public record ChangeOfPlan(
       long startUs =
           i == 0 || !isTimed
               ? fromUs
-              : Math.max(fromUs, fromUs + durationUs(begin * (double) (lengthMm - start.radiusMm()), knots) - target.marginUs);
-      long endUs = turnedUs + durationUs(end * (double) (lengthMm + start.radiusMm()), knots) + target.marginUs;
+              : Math.max(
+                  fromUs,
+                  fromUs
+                      + durationUs(begin * (double) (lengthMm - start.radiusMm()), knots)
+                      - target.marginUs);
+      long endUs =
+          turnedUs
+              + durationUs(end * (double) (lengthMm + start.radiusMm()), knots)
+              + target.marginUs;
       if (i == count - 1) {
         // If the new plan begins later, the aircraft waits for it.
-        endUs = Math.max(endUs, Math.min(ahead.getFirst().volume().times().startUs(), fromUs + FlightDelay.DELAY_MAX_US));
+        endUs =
+            Math.max(
+                endUs,
+                Math.min(
+                    ahead.getFirst().volume().times().startUs(),
+                    fromUs + FlightDelay.DELAY_MAX_US));
       }
-      List<ExactVolume> planned = during(ahead, startUs, endUs);
-      Heights heights = hullOf(planned.isEmpty() ? List.of(startUs < ahead.getFirst().volume().times().startUs() ? ahead.getFirst() : ahead.getLast()) : planned);
-      long halfWidthMm = Math.max(NM_MM, Math.round((1 - begin) * (double) start.radiusMm() + begin * (double) target.halfWidthMm));
+      // The levels of the plan depend on the distance to go, so those nearer to the target do not apply.
+      double toGoMm = (1 - end) * (double) (lengthMm - start.radiusMm());
+      List<ExactVolume> meanwhile = during(ahead, startUs, endUs);
+      List<ExactVolume> asFar = meanwhile.stream().filter(each -> (double) Footprints.reachMm(each.volume().footprint(), target.position) >= toGoMm).toList();
+      List<ExactVolume> planned = isTimed && !asFar.isEmpty() ? asFar : meanwhile;
+      Heights heights =
+          hullOf(
+              planned.isEmpty()
+                  ? List.of(
+                      startUs < ahead.getFirst().volume().times().startUs()
+                          ? ahead.getFirst()
+                          : ahead.getLast())
+                  : planned);
+      long halfWidthMm =
+          Math.max(
+              NM_MM,
+              Math.round(
+                  (1 - begin) * (double) start.radiusMm() + begin * (double) target.halfWidthMm));
       blocks.add(
           block(
-              around(Footprints.between(start.centre(), target.position, begin), Footprints.between(start.centre(), target.position, end), Math.max(halfWidthMm, target.halfWidthMm)),
+              around(
+                  Footprints.between(start.centre(), target.position, begin),
+                  Footprints.between(start.centre(), target.position, end),
+                  Math.max(halfWidthMm, target.halfWidthMm)),
               climb.widen(heights, startUs),
               startUs,
               endUs));
@@ -341,7 +421,10 @@ public record ChangeOfPlan(
   }
 
   private Heights hullOf(List<ExactVolume> volumes) {
-    return volumes.stream().map(ChangeOfPlan::heightsOf).reduce((one, other) -> one.including(other, datumMarginFeet)).orElseThrow();
+    return volumes.stream()
+        .map(ChangeOfPlan::heightsOf)
+        .reduce((one, other) -> one.including(other, datumMarginFeet))
+        .orElseThrow();
   }
 
   private static List<Footprint> footprintsOf(List<ExactVolume> volumes) {
@@ -350,11 +433,13 @@ public record ChangeOfPlan(
 
   private static List<ExactVolume> during(List<ExactVolume> volumes, long startUs, long endUs) {
     return volumes.stream()
-        .filter(each -> each.occupiedTimes().endUs() > startUs && each.occupiedTimes().startUs() < endUs)
+        .filter(each ->
+            each.occupiedTimes().endUs() > startUs && each.occupiedTimes().startUs() < endUs)
         .toList();
   }
 
   private static ExactVolume block(Footprint footprint, Heights heights, long startUs, long endUs) {
-    return new ExactVolume(new Volume(footprint, heights.toBand(), new TimeInterval(startUs, endUs)), null);
+    return new ExactVolume(
+        new Volume(footprint, heights.toBand(), new TimeInterval(startUs, endUs)), null);
   }
 }

@@ -11,7 +11,6 @@ import hotline.text.BadInput;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -203,10 +202,12 @@ public record FlightAirspace(
       return exact(next);
     }
     return new FlightAirspace(
-        GridBlocks.contain(declared, next) ? declared : SortieBlocks.widened(declared, next, datumMarginFeet), next, Form.BROAD);
+        GridBlocks.contain(declared, next)
+            ? declared
+            : SortieBlocks.widened(declared, next, datumMarginFeet),
+        next,
+        Form.BROAD);
   }
-
-
 
   /** Returns this flight with the legs of its sortie, or empty if it was not computed from them. */
   public Optional<FlightAirspace> withLegs(Sortie legs) {

@@ -115,7 +115,7 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int
   }
 
   /** Returns this route with further volumes, which do not follow from its legs. */
-public FlownRoute followedBy(List<ExactVolume> further) {
+  public FlownRoute followedBy(List<ExactVolume> further) {
     return new FlownRoute(
         Stream.concat(volumes.stream(), further.stream()).toList(),
         sortie,

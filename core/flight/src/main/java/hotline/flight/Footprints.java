@@ -1,18 +1,21 @@
 package hotline.flight;
 
 import hotline.airspace.Circle;
-import java.util.Collections;
-import java.util.Comparator;
 import hotline.airspace.Footprint;
-import java.util.stream.IntStream;
-import java.util.List;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** Approximates footprints by points on their edges. */
 final class Footprints {
   private static final int CIRCLE_POINTS = 16;
 
-  /** How far a point may lie outside a footprint, because a leg that is cut anew has other corners. */
+  /**
+   * How far a point may lie outside a footprint, because a leg that is cut anew has other corners.
+   */
   private static final long TOLERANCE_MM = 500_000;
 
   private Footprints() {}
@@ -22,7 +25,8 @@ final class Footprints {
       case Outline outline -> outline.vertices();
       case Circle circle ->
           IntStream.range(0, CIRCLE_POINTS)
-              .mapToObj(i -> circle.centre().toward(360_000L * i / CIRCLE_POINTS, circle.radiusMm()))
+              .mapToObj(
+                  i -> circle.centre().toward(360_000L * i / CIRCLE_POINTS, circle.radiusMm()))
               .toList();
     };
   }
@@ -38,7 +42,8 @@ final class Footprints {
 
   /** Returns a circle that contains at least one footprint. */
   static Circle circleAround(List<Footprint> footprints) {
-    if (footprints.stream().distinct().count() == 1 && footprints.getFirst() instanceof Circle circle) {
+    if (footprints.stream().distinct().count() == 1
+        && footprints.getFirst() instanceof Circle circle) {
       return circle;
     }
     List<Position> points = footprints.stream().flatMap(each -> pointsOf(each).stream()).toList();
@@ -46,7 +51,13 @@ final class Footprints {
     Position other = farthest(points, one);
     Position centre = between(one, other, 0.5);
     // The edge of a circle bulges by 2 % between its points.
-    return new Circle(centre, Math.round(1.02 * (double) centre.distanceMm(farthest(points, centre))));
+    return new Circle(
+        centre, Math.round(1.02 * (double) centre.distanceMm(farthest(points, centre))));
+  }
+
+  /** Returns the greatest distance of a footprint's edge from a point. */
+  static long reachMm(Footprint footprint, Position from) {
+    return from.distanceMm(farthest(pointsOf(footprint), from));
   }
 
   private static Position farthest(List<Position> points, Position from) {

@@ -1,10 +1,10 @@
 package hotline.flight;
 
-import java.util.HashSet;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -52,7 +52,8 @@ public final class MeetingTable {
   /** Returns the meetings that have not ended, the earliest first. */
   public List<Entry> entriesAt(long nowUs) {
     Set<List<EntityId>> listed = new HashSet<>();
-return pairs.stream().flatMap(pair ->
+    return pairs.stream()
+        .flatMap(pair ->
             pair.periods.stream()
                 .filter(each -> each.endUs() > nowUs)
                 .limit(1)

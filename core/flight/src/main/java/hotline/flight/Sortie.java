@@ -275,7 +275,9 @@ public record Sortie(
    */
   public long missingUs(int leg, int landing) {
     long startUs = legs.get(leg).startUs();
-    return startUs - Math.min(startUs, new LevelChanges(this).latestStartUs(Math.max(0, leg - 1), landing - 1));
+    return startUs
+        - Math.min(
+            startUs, new LevelChanges(this).latestStartUs(Math.max(0, leg - 1), landing - 1));
   }
 
   /** Returns the indexes of the legs that are stays in the air. */

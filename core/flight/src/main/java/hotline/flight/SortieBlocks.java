@@ -1,7 +1,5 @@
 package hotline.flight;
 
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
@@ -20,7 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Computes the blocks of a broad sortie, in which each square has only the levels that are flown
@@ -92,54 +92,87 @@ final class SortieBlocks {
         (square, heights) -> {
           HeightBand band = GridBlocks.roundedOutward((hasOneBand ? overall : heights).toBand());
           return (hasOneBand ? !nearGround.isEmpty() : nearGround.contains(square))
-              ? new HeightBand(band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling())
+              ? fromGround(band)
               : band;
         },
         period);
   }
 
-/**
+  /**
    * Returns blocks that contain some earlier blocks and a route that was changed in flight. Every
    * square gains all heights that any square lacked, so a comparison with the earlier blocks does
    * not show where the aircraft climbs or descends.
    */
   static List<ExactVolume> widened(List<ExactVolume> earlier, FlownRoute route, long marginFeet) {
     TimeInterval period =
-        GridBlocks.periodAround(Stream.concat(earlier.stream(), route.volumes().stream()).toList(), earlier);
+        GridBlocks.periodAround(
+            Stream.concat(earlier.stream(), route.volumes().stream()).toList(), earlier);
     BinaryOperator<Heights> union = (one, other) -> one.including(other, marginFeet);
     Map<Square, Heights> heightsBySquare = new HashMap<>();
     for (ExactVolume block : earlier) {
       Square.ofRectangle(block.volume().footprint())
-          .forEach(each -> heightsBySquare.merge(each, Heights.of(block.volume().heights()), union));
+          .forEach(
+              each -> heightsBySquare.merge(each, Heights.of(block.volume().heights()), union));
     }
-    List<ExactVolume> longer = toBlocks(heightsBySquare, period);
-    List<ExactVolume> outside =
-        route.volumes().stream()
-            .filter(each -> !GridBlocks.contain(longer, new FlownRoute(List.of(each), route.sortie(), 0)))
-            .toList();
-    outside.stream()
-        .map(each -> Heights.of(each.volume().heights()))
+    Map<Square, Heights> newSquares = new HashMap<>();
+    List<Heights> gains = new ArrayList<>();
+    var search = new GridBlocks();
+    for (ExactVolume each : route.volumes()) {
+      Heights needed = Heights.of(each.volume().heights());
+      for (Square square : search.squaresOf(each)) {
+        Heights held = heightsBySquare.get(square);
+        if (held == null) {
+          newSquares.merge(square, needed, union);
+          continue;
+        }
+        Heights all = union.apply(held, needed);
+        boolean isConverted = all.datum() != held.datum();
+        if (isConverted || all.ceiling() > held.ceiling()) {
+          gains.add(new Heights(all.datum(), all.ceiling(), all.ceiling()));
+        }
+        if (all.floor() < (isConverted ? held.asPressure(marginFeet) : held).floor()) {
+          gains.add(new Heights(all.datum(), all.floor(), all.floor()));
+        }
+      }
+    }
+    heightsBySquare.putAll(newSquares);
+    gains.stream()
         .reduce(union)
-        .ifPresent(gained -> {
-          var search = new GridBlocks();
-          outside.forEach(each -> search.squaresOf(each).forEach(it -> heightsBySquare.putIfAbsent(it, gained)));
-          heightsBySquare.replaceAll((_, heights) -> union.apply(heights, gained));
-        });
+        .ifPresent(
+            gained -> heightsBySquare.replaceAll((_, heights) -> union.apply(heights, gained)));
     return toBlocks(heightsBySquare, period);
   }
 
-  private static List<ExactVolume> toBlocks(Map<Square, Heights> heightsBySquare, TimeInterval period) {
-    return toBlocks(heightsBySquare, (_, heights) -> GridBlocks.roundedOutward(heights.toBand()), period);
+  private static List<ExactVolume> toBlocks(
+      Map<Square, Heights> heightsBySquare, TimeInterval period) {
+    return toBlocks(
+        heightsBySquare,
+        (_, heights) -> {
+          // A floor below sea level would show the elevation of a field, and grow with each change.
+          HeightBand band = GridBlocks.roundedOutward(heights.toBand());
+          return band.floor() < 0 ? fromGround(band) : band;
+        },
+        period);
+  }
+
+  private static HeightBand fromGround(HeightBand band) {
+    return new HeightBand(
+        band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling());
   }
 
   private static List<ExactVolume> toBlocks(
-      Map<Square, Heights> heightsBySquare, BiFunction<Square, Heights, HeightBand> bandOf, TimeInterval period) {
+      Map<Square, Heights> heightsBySquare,
+      BiFunction<Square, Heights, HeightBand> bandOf,
+      TimeInterval period) {
     SortedMap<HeightBand, Set<Square>> squaresByBand = new TreeMap<>(ORDER);
     heightsBySquare.forEach((square, heights) ->
-        squaresByBand.computeIfAbsent(bandOf.apply(square, heights), _ -> new HashSet<>()).add(square));
+        squaresByBand
+            .computeIfAbsent(bandOf.apply(square, heights), _ -> new HashSet<>())
+            .add(square));
     List<ExactVolume> blocks = new ArrayList<>();
     squaresByBand.forEach((band, squares) ->
-        Square.toRectangles(squares).forEach(each -> blocks.add(new ExactVolume(new Volume(each, band, period), null))));
+        Square.toRectangles(squares)
+            .forEach(each -> blocks.add(new ExactVolume(new Volume(each, band, period), null))));
     return List.copyOf(blocks);
   }
 

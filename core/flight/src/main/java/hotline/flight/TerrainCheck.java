@@ -246,7 +246,9 @@ public final class TerrainCheck {
 
   /** Returns whether a part of the route lies below FL180 over terrain that is not known. */
   public boolean isLowOverUnknownTerrain() {
-    return parts.stream().anyMatch(each -> each.ground == null && each.heights.floorFeet() < UNKNOWN_TERRAIN_FLOOR_FEET);
+    return parts.stream()
+        .anyMatch(
+            each -> each.ground == null && each.heights.floorFeet() < UNKNOWN_TERRAIN_FLOOR_FEET);
   }
 
   /** Returns the greatest descent that is {@linkplain #permits permitted}. */

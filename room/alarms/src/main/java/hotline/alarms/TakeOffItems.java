@@ -39,8 +39,10 @@ final class TakeOffItems {
       case MISSED ->
           item(ItemKind.MISSED_START, "missed", flight, Sentence.of("take-off.missed", name))
               .inSection(TodoSection.NEXT);
-      case CHANGE_CHECKED -> item(ItemKind.TAKE_OFF_CHECK, "check", flight, Sentence.of("change.title", name));
-      case CHANGE_NOT_RECORDED -> item(ItemKind.NOT_ACTIVATED, "untold", flight, Sentence.of("change.untold", name));
+      case CHANGE_CHECKED ->
+          item(ItemKind.TAKE_OFF_CHECK, "check", flight, Sentence.of("change.title", name));
+      case CHANGE_NOT_RECORDED ->
+          item(ItemKind.NOT_ACTIVATED, "untold", flight, Sentence.of("change.untold", name));
       case NOT_ACTIVATED ->
           item(
               ItemKind.NOT_ACTIVATED,

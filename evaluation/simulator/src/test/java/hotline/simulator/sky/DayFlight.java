@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import hotline.api.request.FlightChange;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightViews;
@@ -8,6 +9,7 @@ import hotline.simulator.sky.DayPilot.Clearance;
 import hotline.simulator.sky.DayPilot.Track;
 import hotline.simulator.sky.DayRoute.Level;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +42,9 @@ final class DayFlight {
   private FlightViews.@Nullable Notice notice;
   private final List<Clearance> clearances = new ArrayList<>();
   private @Nullable Track flown;
+
+  private boolean isRerouted;
+  private boolean hasTurned;
 
   DayFlight(DaySchedule.Entry entry) {
     this.entry = entry;
@@ -107,7 +112,7 @@ final class DayFlight {
   }
 
   boolean hasChangedLevelInFlight() {
-    return clearances.stream().map(Clearance::levels).distinct().count() > 1;
+    return isRerouted() || clearances.stream().map(Clearance::levels).distinct().count() > 1;
   }
 
   /** Returns the track that the aircraft would fly if it left at the given time. */
@@ -128,7 +133,12 @@ final class DayFlight {
    * Tells the pilot the times and levels of a new version of the flight. The time of an aircraft
    * that has left stays as it is.
    */
-  void tellPilot(int nowS, int takeOffS, EnteredFlight entered) {
+  void tellPilot(int nowS, int takeOffS, EnteredFlight entered, DayPress.@Nullable Change change) {
+    if (change != null || isRerouted) {
+      declaredS = takeOffS;
+      reroute(nowS, Objects.requireNonNull(entered.sortie()), change);
+      return;
+    }
     if (flown == null) {
       plannedS = takeOffS;
       clearances.clear();
@@ -149,6 +159,43 @@ final class DayFlight {
           route.withOrbitMoved(
               route.legs().get(1).to(), new DayPlace(latLng.get(2) / 1e9, latLng.get(3) / 1e9));
     }
+  }
+
+  private void reroute(int nowS, EnteredSortie sortie, DayPress.@Nullable Change change) {
+    route = change == null ? route : route.changedTo(sortie);
+    List<Level> levels = new ArrayList<>();
+    for (EnteredSortie.Leg leg : sortie.legs()) {
+      if (leg.isAirborne()) {
+        levels.add(Level.parse(leg.level()));
+      } else if (leg.kind() == EnteredSortie.Kind.LANDING) {
+        levels.addAll(Collections.nCopies(2, levels.getLast()));
+      }
+    }
+    clearances.add(new Clearance(nowS, levels));
+    flown = entry.pilot().flyOn(track(), nowS, route, levels);
+    if (change != null
+        && change.kind() != FlightChange.LEVEL
+        && change.kind() != FlightChange.STAY) {
+      // The new leg begins at the time of the change, or half a minute later after a stay.
+      int leg = route.firstTransitAfter(change.atS() - declaredS);
+      int turnS =
+          Math.min(
+              Math.max(nowS, change.atS()) + (int) entry.pilot().reactionS(), flown.endS() - 1);
+      if (leg >= 0 && flown.isAirborneAt(turnS)) {
+        route = route.direct(leg, turnS - flown.apparentTakeOffS(turnS), flown.placeAt(turnS));
+        flown = entry.pilot().flyOn(flown, turnS - (int) entry.pilot().reactionS(), route, levels);
+      }
+      hasTurned = true;
+    }
+    isRerouted = true;
+  }
+
+  boolean isRerouted() {
+    return isRerouted;
+  }
+
+  boolean hasTurned() {
+    return hasTurned;
   }
 
   private List<Level> levelsOf(EnteredFlight entered) {

@@ -67,6 +67,7 @@ final class DayOfficer {
         new FlightHabit(60, flying.and(inConflict), moves::findMove),
         new FlightHabit(1_500, waiting.or(flying), moves::chooseOnBoard),
         new FlightHabit(900, flying, moves::acceptOffer),
+        new FlightHabit(300, flying.and(DayChanges::canChange), new DayChanges(day)::change),
         new FlightHabit(120, flying.and(exact).and(in(ACCEPTED)), report(ACTIVATED)),
         new FlightHabit(20, in(ACCEPTED).and(this::haveBlocksBegun), report(ACTIVATED)),
         new FlightHabit(1_000, flying.and(in(ACTIVATED)), report(NONCONFORMING)),

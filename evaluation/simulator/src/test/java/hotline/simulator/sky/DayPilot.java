@@ -119,6 +119,42 @@ record DayPilot(
     return track;
   }
 
+  /** Continues a track on another route, from the moment at which the pilot reacts to it. */
+  Track flyOn(Track old, int toldS, DayRoute route, List<Level> levels) {
+    int kept = (int) Math.min(toldS + reactionS, old.endS()) - old.takeOffS;
+    var track =
+        new Track(old.takeOffS, Math.max(kept, (int) (route.durationS() + old.driftS)), old.driftS);
+    System.arraycopy(old.places, 0, track.places, 0, kept);
+    System.arraycopy(old.feet, 0, track.feet, 0, kept);
+    double feetPerSecond = rateFactor * route.feetPerMinute() / 60;
+    for (int i = Math.max(1, kept); i < track.places.length; i++) {
+      double routeS = i + track.takeOffS - track.apparentTakeOffS(i + track.takeOffS);
+      DayPlace from = track.places[i - 1];
+      DayPlace aim = route.placeAt(routeS, orbitBearing);
+      // The laps of a changed orbit are elsewhere in its circle, and the aircraft joins them.
+      track.places[i] =
+          from.towards(aim, Math.min(1, 1.2 * route.knots() / 3_600 / from.distanceNm(aim)));
+      double target = targetFt(route, routeS, levels);
+      int next = Math.min(route.legAt(routeS) + 1, levels.size() - 1);
+      Leg stay = route.legs().get(next);
+      double stayFt = heightIn(levels.get(next));
+      double leftS = stay.startS() - routeS - DayRoute.ORBIT_RADIUS_NM * 3_600.0 / route.knots();
+      if (stay.kind() == Kind.ORBIT
+          && route.legs().get(next - 1).kind() == Kind.TRANSIT
+          && leftS - descentLeadS < Math.abs(stayFt - target) / feetPerSecond) {
+        target = stayFt;
+      } else if (route.legs().get(route.legAt(routeS)).kind() == Kind.ORBIT
+          && route.legs().get(route.legAt(routeS - reactionS)).kind() == Kind.TRANSIT) {
+        target = heightIn(levels.get(route.legAt(routeS)));
+      }
+      double feet =
+          track.feet[i - 1] + Math.clamp(target - track.feet[i - 1], -feetPerSecond, feetPerSecond);
+      track.feet[i] =
+          Math.min(feet, DayRoute.GROUND_FT + feetPerSecond * secondsToDescend(route, routeS));
+    }
+    return track;
+  }
+
   private List<Level> levelsAt(List<Clearance> clearances, int second) {
     for (Clearance each : clearances.reversed()) {
       if (each.second + reactionS <= second) {

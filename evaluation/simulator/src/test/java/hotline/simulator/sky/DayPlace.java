@@ -5,6 +5,7 @@ import static java.lang.StrictMath.sin;
 import static java.lang.StrictMath.toRadians;
 
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A place on the WGS 84 ellipsoid, in degrees. This is the geometry of {@link FlownDayTest}, which
@@ -13,6 +14,17 @@ import java.util.Locale;
 record DayPlace(double lat, double lng) {
   private static final double EQUATORIAL_RADIUS_NM = 6_378_137 / 1_852.0;
   private static final double ECCENTRICITY_SQUARED = 0.00669437999014;
+
+  /** Reads decimal degrees that are north and east. */
+  static DayPlace parse(String text) {
+    double[] degrees =
+        Pattern.compile("[\\d.]+")
+            .matcher(text)
+            .results()
+            .mapToDouble(each -> Double.parseDouble(each.group()))
+            .toArray();
+    return new DayPlace(degrees[0], degrees[1]);
+  }
 
   /** Returns the place at about the given bearing and distance. */
   DayPlace moved(double bearingDegrees, double nm) {

@@ -1,6 +1,7 @@
 package hotline.simulator.sky;
 
 import hotline.api.Reply;
+import hotline.api.request.FlightChange;
 import hotline.api.request.Request;
 import java.util.List;
 import java.util.Set;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param flights the flights that the press concerns
  * @param stillInTheWay if the screen showed the option as clear, the flights that it excepted;
  *     otherwise null
+ * @param change the change in flight that the press makes, or null
  * @param outcome receives the final reply, after the pilots have been told of any amendment
  */
 record DayPress(
@@ -21,13 +23,17 @@ record DayPress(
     List<DayFlight> flights,
     Request request,
     @Nullable Set<DayFlight> stillInTheWay,
+    @Nullable Change change,
     Consumer<Reply> outcome) {
+  /** A change in flight, and the second at which the pilot is to begin it. */
+  record Change(FlightChange kind, int atS) {}
+
   static DayPress of(String words, DayFlight flight, Request request) {
     return of(words, List.of(flight), request);
   }
 
   static DayPress of(String words, List<DayFlight> flights, Request request) {
-    return new DayPress(words, flights, request, null, _ -> {});
+    return new DayPress(words, flights, request, null, null, _ -> {});
   }
 
   /** Returns the name of the button, which is the part of the words before any colon. */
@@ -37,7 +43,11 @@ record DayPress(
 
   /** Returns this press as an option that was shown as clear of all but the given flights. */
   DayPress clearExceptOf(Set<DayFlight> named) {
-    return new DayPress(words, flights, request, named, outcome);
+    return new DayPress(words, flights, request, named, change, outcome);
+  }
+
+  DayPress changing(FlightChange kind, int atS) {
+    return new DayPress(words, flights, request, stillInTheWay, new Change(kind, atS), outcome);
   }
 
   /** Returns this press with something that happens unless the node refuses it. */
@@ -50,6 +60,6 @@ record DayPress(
   }
 
   DayPress then(Consumer<Reply> effect) {
-    return new DayPress(words, flights, request, stillInTheWay, outcome.andThen(effect));
+    return new DayPress(words, flights, request, stillInTheWay, change, outcome.andThen(effect));
   }
 }

@@ -1,6 +1,8 @@
 package hotline.simulator.sky;
 
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredSortie;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ record DayRoute(boolean isSortie, int knots, int feetPerMinute, List<Leg> legs) 
   /** The elevation of every airfield. The atmosphere is the standard one. */
   static final int GROUND_FT = 500;
 
-  private static final int ORBIT_RADIUS_NM = 5;
+  static final int ORBIT_RADIUS_NM = 5;
 
   /** What an aircraft does in a leg. */
   enum Kind {
@@ -97,6 +99,50 @@ record DayRoute(boolean isSortie, int knots, int feetPerMinute, List<Leg> legs) 
               : moved.first(leg.kind, start, end);
     }
     return moved;
+  }
+
+  /** Returns the legs of a changed sortie. A landing is an approach without length, and a stop. */
+  DayRoute changedTo(EnteredSortie sortie) {
+    DayRoute route = of(true, knots, feetPerMinute);
+    DayPlace from = legs.getFirst().from;
+    for (EnteredSortie.Leg leg : sortie.legs()) {
+      DayPlace to = DayPlace.parse(leg.place());
+      double seconds = Duration.between(leg.span().start(), leg.span().end()).toMillis() / 1e3;
+      route =
+          switch (leg.kind()) {
+            case TAKE_OFF -> route;
+            case TRANSIT -> route.with(Kind.TRANSIT, from, to, seconds);
+            case STAY -> route.with(Kind.ORBIT, to, to, seconds);
+            case LANDING ->
+                route.with(Kind.APPROACH, to, to, 0.001).with(Kind.STOP, to, to, seconds + 0.001);
+          };
+      from = to;
+    }
+    return route;
+  }
+
+  /** Returns the first transit that begins at about a time or later, or -1. */
+  int firstTransitAfter(double second) {
+    return IntStream.range(0, legs.size())
+        .filter(i -> legs.get(i).kind == Kind.TRANSIT && legs.get(i).startS > second - 12)
+        .findFirst()
+        .orElse(-1);
+  }
+
+  /** Returns this route for a pilot who begins a transit at another time and place. */
+  DayRoute direct(int index, double second, DayPlace place) {
+    List<Leg> next = new ArrayList<>();
+    for (Leg leg : legs.subList(0, index)) {
+      next.add(new Leg(leg.kind, leg.from, leg.to, Math.min(leg.startS, second), second));
+    }
+    DayPlace to = legs.get(index).to;
+    next.add(
+        new Leg(Kind.TRANSIT, place, to, second, second + place.distanceNm(to) * 3_600 / knots));
+    var route = new DayRoute(true, knots, feetPerMinute, next);
+    for (Leg leg : legs.subList(index + 1, legs.size())) {
+      route = route.with(leg.kind, leg.from, leg.to, leg.endS - leg.startS);
+    }
+    return route;
   }
 
   double durationS() {

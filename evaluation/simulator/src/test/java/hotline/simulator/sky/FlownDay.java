@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Plays one seed of {@link FlownDayTest} on two simulated nodes. In each step, the aircraft fly on,
@@ -183,7 +184,10 @@ final class FlownDay implements AutoCloseable {
       count("press: " + press.button() + (reply.done() ? "" : " (refused)"));
       List<Integer> times = press.flights().stream().map(each -> each.plannedS).toList();
       List<DayFlight> unflown = press.flights().stream().filter(each -> !each.hasLeft()).toList();
-      press.flights().stream().filter(this::readAgain).forEach(each -> changes.put(each, press));
+      DayPress.Change change = reply.done() ? press.change() : null;
+      press.flights().stream()
+          .filter(each -> readAgain(each, change))
+          .forEach(each -> changes.put(each, press));
       press.flights().stream()
           .filter(each -> each.hasLeft() && changes.containsKey(each))
           .forEach(changedInTheAir::add);
@@ -211,7 +215,7 @@ final class FlownDay implements AutoCloseable {
   }
 
   /** Reads a flight from its node, briefs its pilot, and returns whether it has changed. */
-  private boolean readAgain(DayFlight flight) {
+  private boolean readAgain(DayFlight flight, DayPress.@Nullable Change change) {
     var notices = api(flight.party()).notices();
     Optional<FlightViews.Notice> found =
         flight.isDeclared()
@@ -223,18 +227,19 @@ final class FlownDay implements AutoCloseable {
       return false;
     }
     FlightViews.Notice notice = found.get();
-    boolean isAmended = !flight.isDeclared() || notice.version() != flight.notice().version();
+    boolean isAmended =
+        change != null || !flight.isDeclared() || notice.version() != flight.notice().version();
     boolean isChanged = isAmended || !flight.isIn(notice.state());
     flight.setNotice(notice);
     if (isAmended) {
       EnteredFlight entered = notices.enteredFlight(flight.id(), notice.version()).orElseThrow();
-      flight.tellPilot(nowS(), secondOf(entered.start()), entered);
+      flight.tellPilot(nowS(), secondOf(entered.start()), entered, change);
       note(
           nowS(),
           List.of(flight),
           "is declared for " + clock(flight.declaredS) + " at " + flight.levels());
       double durationS = Duration.between(entered.start(), entered.end()).toMillis() / 1e3;
-      if (Math.abs(durationS - flight.route.durationS()) > 2) {
+      if (!flight.isRerouted() && Math.abs(durationS - flight.route.durationS()) > 2) {
         throw new IllegalStateException(flight + " does not fly the declared " + durationS + " s");
       }
     }

@@ -57,7 +57,8 @@ class FlownDayTest {
             "the failing seeds; all failures are printed, and the first is %s",
             reports.stream().limit(1).toList())
         .isEmpty();
-    assertThat(counts).containsKeys("loss: shown", "option: shown as clear", "press: Ready");
+    assertThat(counts)
+        .containsKeys("loss: shown", "option: shown as clear", "press: Ready", "press: LEVEL, NOW");
   }
 
   private static FlownDay play(long seed) {

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
 import hotline.api.query.TakeOffApi;
+import hotline.api.request.FlightChange;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.NoticeRequest.ChangeInFlight;
 import hotline.api.request.PlanRequest;
+import hotline.api.request.TakeOffChoice;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.node.peer.PeerEndpoints;
@@ -149,6 +152,16 @@ class TwoDaysTest {
     assertThat(second.listed).doesNotContain(ItemKind.OWN_AIRCRAFT_OFF_PLAN);
   }
 
+  @Test
+  void changesInFlightRevealNothingAboutWhereTheAircraftIs() {
+    Day first = Day.change(new Patrol(-3_000, List.of(13, 19, 13, 104), 120, 30, 2));
+    Day second = Day.change(new Patrol(-2_950, List.of(15, 21, 16, 106), 122, 33, 3));
+
+    assertThat(second.received).containsExactlyElementsOf(first.received);
+    assertThat(second.patrolRoute).isNotEqualTo(first.patrolRoute);
+    assertThat(first.versions).as("only the climb leaves the blocks").containsExactly(1, 2, 2, 2);
+  }
+
   private static String timeAt(int second) {
     return SimClock.SIMULATION_START.plusSeconds(second).toString();
   }
@@ -162,6 +175,7 @@ class TwoDaysTest {
     private final List<FlightViews.Volume> patrolBlocks = new ArrayList<>();
     private final List<TakeOffApi.TakeOffResult> takeOffResults = new ArrayList<>();
     private final List<Instant> takeOffs = new ArrayList<>();
+    private final List<Integer> versions = new ArrayList<>();
     private final Set<ItemKind> listed = EnumSet.noneOf(ItemKind.class);
 
     private Day(Scene scene) {
@@ -178,6 +192,37 @@ class TwoDaysTest {
         day.fly(secrets.readyS());
         return day;
       }
+    }
+
+    /** Makes all four changes to a patrol that is in its orbit. */
+    static Day change(Patrol patrol) {
+      try (var scene = new Scene()) {
+        scene.set("disclosure", "broad");
+        var day = new Day(scene);
+        scene.sky().observe(day::record);
+        scene.north.submits(patrol.declare("HAWK4"));
+        scene.south.submits(
+            day.forSouth(SceneArea.circle(2).around(9, 104).between(23_000, 23_100), 0));
+        String flight = day.flightId("HAWK4");
+        scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
+        scene.north.submits(new NoticeRequest.CorrectTakeOff(flight, timeAt(patrol.startS)));
+        String field = SceneArea.place(14, 16).typedPlace();
+        day.change(60, new ChangeInFlight(flight, FlightChange.STAY, null, null, 1L, null));
+        day.change(120, new ChangeInFlight(flight, FlightChange.LEVEL, "FL240", true, null, null));
+        day.change(400, new ChangeInFlight(flight, FlightChange.LEAVE));
+        day.change(500, new ChangeInFlight(flight, FlightChange.DIVERT, null, null, null, field));
+        day.patrolRoute.addAll(
+            scene.north.api().notices().notice(flight).orElseThrow().flownVolumes());
+        return day;
+      }
+    }
+
+    private void change(int second, ChangeInFlight change) {
+      scene.playUntil(second);
+      scene.north.submits(change);
+      scene.north.submits(
+          new NoticeRequest.AcceptTakeOff(change.entity(), TakeOffChoice.NOW, null));
+      versions.add(scene.north.api().notices().notice(change.entity()).orElseThrow().version());
     }
 
     private void record(

@@ -1,6 +1,5 @@
 package hotline.node.own;
 
-import tools.jackson.databind.node.ObjectNode;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Provides this party's flights as they were entered, and stores where each came from. The volumes
@@ -140,7 +140,8 @@ public final class EnteredFlightStore {
               new NoticeRef(notice.entity(), row.getKey()),
               JsonMapper.shared()
                   .readValue(row.getValue(), NoticeRequest.Declare.class)
-                  .withoutBlocks(), JsonMapper.shared().readTree(row.getValue()).path("added").asInt(0)));
+                  .withoutBlocks(),
+              JsonMapper.shared().readTree(row.getValue()).path("added").asInt(0)));
     } catch (JacksonException unreadable) {
       return Optional.empty();
     }

@@ -1,18 +1,19 @@
 package hotline.node.own;
 
-import java.util.concurrent.ConcurrentHashMap;
-import hotline.line.base.EntityId;
 import hotline.api.request.FlightChange;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.node.store.NodeDatabase;
 import java.io.IOException;
 import java.util.List;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
-import hotline.node.store.NodeDatabase;
-import hotline.line.base.NoticeRef;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
 /**
  * Stores the changes that officers have made to flights in the air, until the pilot has been told
  * and the change is recorded. Releases up to 0.9.0 ignore the table.
@@ -33,9 +34,27 @@ public final class FlightChangeStore {
    * @param climbs 1 for a climb, -1 for a descent, and 0 if the direction is not certain
    * @param place the point or the stay that it concerns, or an empty text
    * @param untilUs the new end of a stay or a stop, or 0
+   * @param resumes where the aircraft returns to a planned level, or null if it keeps the new one
    */
   public record Instruction(
-      FlightChange change, long atUs, String level, int climbs, String place, long untilUs, boolean isOnGround) {}
+      FlightChange change,
+      long atUs,
+      String level,
+      int climbs,
+      String place,
+      long untilUs,
+      boolean isOnGround,
+      @Nullable Resumption resumes) {}
+
+  /** The planned level that follows a changed one, and the place at which it applies. */
+  public record Resumption(Point point, String place, String level) {
+    /** When the level applies, in relation to the place. */
+    public enum Point {
+      PASSING,
+      ENTERING_HOLD,
+      LEAVING_HOLD
+    }
+  }
 
   /**
    * The changes of one flight.
@@ -52,7 +71,10 @@ public final class FlightChangeStore {
     public Changes followedBy(@Nullable Instruction next, long nextVersion, long nowUs) {
       List<Instruction> all = Stream.concat(untold.stream(), Stream.ofNullable(next)).toList();
       return new Changes(
-          count + (next == null ? 0 : 1), nextVersion, nowUs, all.subList(Math.max(0, all.size() - UNTOLD_MAX), all.size()));
+          count + (next == null ? 0 : 1),
+          nextVersion,
+          nowUs,
+          all.subList(Math.max(0, all.size() - UNTOLD_MAX), all.size()));
     }
   }
 
@@ -62,11 +84,15 @@ public final class FlightChangeStore {
   FlightChangeStore(NodeDatabase database) throws IOException {
     this.database = database;
     for (var row :
-        database.read("SELECT entity, changes FROM flight_change", it -> Map.entry(it.getBytes(1), it.getString(2)))) {
+        database.read(
+            "SELECT entity, changes FROM flight_change",
+            it -> Map.entry(it.getBytes(1), it.getString(2)))) {
       try {
-        changesByFlight.put(new EntityId(row.getKey()), ExportedValues.read(row.getValue(), Changes.class));
+        changesByFlight.put(
+            new EntityId(row.getKey()), ExportedValues.read(row.getValue(), Changes.class));
       } catch (RuntimeException e) {
-        LoggerFactory.getLogger(FlightChangeStore.class).warn("a change in flight in private.db is damaged", e);
+        LoggerFactory.getLogger(FlightChangeStore.class)
+            .warn("a change in flight in private.db is damaged", e);
       }
     }
   }
@@ -80,10 +106,14 @@ public final class FlightChangeStore {
   }
 
   /** Changes a flight's entry. The change is durable when this method returns. */
-  public synchronized void update(EntityId flight, UnaryOperator<Changes> change) throws IOException {
+  public synchronized void update(EntityId flight, UnaryOperator<Changes> change)
+      throws IOException {
     Changes next = change.apply(of(flight));
     int _ =
-        database.executeUpdate("INSERT OR REPLACE INTO flight_change VALUES (?, ?)", flight.bytes(), ExportedValues.write(next));
+        database.executeUpdate(
+            "INSERT OR REPLACE INTO flight_change VALUES (?, ?)",
+            flight.bytes(),
+            ExportedValues.write(next));
     changesByFlight.put(flight, next);
   }
 
@@ -91,7 +121,9 @@ public final class FlightChangeStore {
   void retain(Predicate<EntityId> isInUse) throws IOException {
     for (EntityId each : List.copyOf(changesByFlight.keySet())) {
       if (!isInUse.test(each)) {
-        int _ = database.executeUpdate("DELETE FROM flight_change WHERE entity = ?", (Object) each.bytes());
+        int _ =
+            database.executeUpdate(
+                "DELETE FROM flight_change WHERE entity = ?", (Object) each.bytes());
         changesByFlight.remove(each);
       }
     }

@@ -104,7 +104,9 @@ public enum FlightData {
           (store, flight) -> store.takeOffTimes().export(flight.entity()),
           (store, flight, value) -> store.takeOffTimes().restore(flight.entity(), value))),
 
-  /** The changes in flight that the pilot or the record has yet to receive. The legs hold the rest. */
+  /**
+   * The changes in flight that the pilot or the record has yet to receive. The legs hold the rest.
+   */
   OPEN_CHANGES(
       List.of(FlightChangeStore.CREATE_TABLE_SQL),
       Lifetime.whileInUse((store, isInUse) -> store.flightChanges().retain(isInUse)),

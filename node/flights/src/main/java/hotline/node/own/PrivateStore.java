@@ -47,7 +47,7 @@ public final class PrivateStore implements Closeable {
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
   private final TakeOffStore takeOffs;
-private final FlightChangeStore flightChanges;
+  private final FlightChangeStore flightChanges;
   private final TakeOffTimeStore takeOffTimes;
   private final IntendedMeetingStore intendedMeetings;
   private final CopiedFlightStore copiedFlights;
@@ -65,7 +65,7 @@ private final FlightChangeStore flightChanges;
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
     takeOffs = new TakeOffStore(database);
-flightChanges = new FlightChangeStore(database);
+    flightChanges = new FlightChangeStore(database);
     takeOffTimes = new TakeOffTimeStore(database);
     intendedMeetings = new IntendedMeetingStore(database);
     copiedFlights = new CopiedFlightStore(database, this);
@@ -140,10 +140,13 @@ flightChanges = new FlightChangeStore(database);
     return takeOffTimes;
   }
 
-  public FlightChangeStore flightChanges() { return flightChanges; }
+  public FlightChangeStore flightChanges() {
+    return flightChanges;
+  }
 
   /** Gives a recorded version of a broad flight another route within the same blocks. */
-  public synchronized void replaceRoute(NoticeRef notice, String input, FlightAirspace airspace) throws IOException {
+  public synchronized void replaceRoute(NoticeRef notice, String input, FlightAirspace airspace)
+      throws IOException {
     ownAirspace.save(notice, label(notice.entity()).orElse(null), input, airspace);
     localShiftCount.incrementAndGet();
   }

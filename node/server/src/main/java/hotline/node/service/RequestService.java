@@ -1,6 +1,5 @@
 package hotline.node.service;
 
-import hotline.node.service.plan.ChangeService;
 import hotline.api.Reply;
 import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
@@ -78,6 +77,7 @@ import hotline.node.service.notice.PrivateStateService;
 import hotline.node.service.notice.TakeOffList;
 import hotline.node.service.notice.TrafficCollector;
 import hotline.node.service.notice.UndeclaredFlights;
+import hotline.node.service.plan.ChangeService;
 import hotline.node.service.plan.OutlookService;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.plan.TakeOffService;
@@ -141,7 +141,7 @@ public final class RequestService implements Closeable {
   final FlightCheckService flightChecks;
   final TakeOffList takeOffList;
   private final TakeOffService takeOffs;
-private final ChangeService changes;
+  private final ChangeService changes;
   final GuidanceService guidance;
   final TermsSheetService termsSheets;
   final HealthService health;
@@ -290,8 +290,15 @@ private final ChangeService changes;
             services.permissions,
             lineSummary,
             takeOffList);
-    changes = new ChangeService(planner.advisor(), takeOffs, services.notices, planning, takeOffList, () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
-termsSheets = new TermsSheetService(context);
+    changes =
+        new ChangeService(
+            planner.advisor(),
+            takeOffs,
+            services.notices,
+            planning,
+            takeOffList,
+            () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
+    termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =
         new FlightAttentionService(
@@ -450,7 +457,7 @@ termsSheets = new TermsSheetService(context);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
       case NoticeRequest.Ready ready -> changes.check(ready);
-case NoticeRequest.ChangeInFlight change -> changes.check(change);
+      case NoticeRequest.ChangeInFlight change -> changes.check(change);
       case NoticeRequest.AcceptTakeOff option -> changes.accept(option);
       case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);

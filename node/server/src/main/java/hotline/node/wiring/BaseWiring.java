@@ -11,6 +11,7 @@ import hotline.node.message.OpenUrgentMessages;
 import hotline.node.peer.AbortableTransport;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerTransport;
+import hotline.node.points.PointStore;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.keys.Keyring;
 import hotline.node.service.keepout.KeepOutService;
@@ -40,7 +41,8 @@ record BaseWiring(
     LocalRecord placeholder,
     OpenUrgentMessages urgentMessages,
     KeepOutService keepOuts,
-    ReloadableTerrain terrain) {
+    ReloadableTerrain terrain,
+    PointStore points) {
   BaseWiring withConfigAndKeyring(NodeConfig newConfig, Keyring newKeyring) {
     return copyWith(newConfig, newKeyring, transport);
   }
@@ -71,6 +73,7 @@ record BaseWiring(
         placeholder,
         urgentMessages,
         keepOuts,
-        terrain);
+        terrain,
+        points);
   }
 }

@@ -27,6 +27,7 @@ import hotline.node.peer.PeerMonitor;
 import hotline.node.peer.PeerRole;
 import hotline.node.peer.PeerTransport;
 import hotline.node.peer.SwitchedEndpoints;
+import hotline.node.points.PointStore;
 import hotline.node.record.LocalRecord;
 import hotline.node.record.UnavailableRecord;
 import hotline.node.record.keys.Keyring;
@@ -222,7 +223,8 @@ final class NodeWiring implements Closeable {
                   ledger),
               new KeepOutService(
                   this::currentKeepOutServices, peerClocks, data, environment.threads()),
-              new ReloadableTerrain(config.terrain()));
+              new ReloadableTerrain(config.terrain()),
+              new PointStore(data));
       recordOpenLoop =
           environment
               .threads()

@@ -214,7 +214,8 @@ final class RecordWiring implements Closeable {
         stick,
         base.terrain(),
         base.keepOuts(),
-        RecordView.live(record, confirmations, directStore, environment.clock()));
+        RecordView.live(record, confirmations, directStore, environment.clock()),
+        base.points());
   }
 
   /**

@@ -40,11 +40,11 @@ public interface TakeOffApi {
     MISSED,
     /** Its take-off was accepted, but it has not been activated. */
     NOT_ACTIVATED,
-/** It is flying, and a change has a recent answer. */
-CHANGE_CHECKED,
-/** It has been changed in flight, but the other parties have not been told. */
-CHANGE_NOT_RECORDED
-}
+    /** It is flying, and a change has a recent answer. */
+    CHANGE_CHECKED,
+    /** It has been changed in flight, but the other parties have not been told. */
+    CHANGE_NOT_RECORDED
+  }
 
   /** The outcome of a take-off check. None of them is a clearance. */
   enum TakeOffResult {

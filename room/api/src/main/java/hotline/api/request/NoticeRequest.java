@@ -283,9 +283,9 @@ public sealed interface NoticeRequest extends Request {
   record Ready(String entity) implements NoticeRequest {}
 
   /**
-   * Checks a change of a sortie that is flying. The flight does not change, {@code TakeOffApi} lists
-   * the answer, and {@link AcceptTakeOff} accepts one of its options. Nothing is sent for a broad
-   * flight.
+   * Checks a change of a sortie that is flying. The flight does not change, {@code TakeOffApi}
+   * lists the answer, and {@link AcceptTakeOff} accepts one of its options. Nothing is sent for a
+   * broad flight.
    *
    * @param level the new level or band; required for {@code LEVEL}, and optional for {@code DIVERT}
    * @param laterLegs for {@code LEVEL}, true if the later legs take the new level too
@@ -311,8 +311,8 @@ public sealed interface NoticeRequest extends Request {
   }
 
   /**
-   * Accepts an option of the answer to {@link Ready} or {@link ChangeInFlight}. The option is checked again, and is refused
-   * if it no longer holds.
+   * Accepts an option of the answer to {@link Ready} or {@link ChangeInFlight}. The option is
+   * checked again, and is refused if it no longer holds.
    *
    * @param answer the id of the answer that offered the option, or null for the latest
    */

@@ -1,11 +1,11 @@
 package hotline.console.notice;
 
-import hotline.api.view.BroadViews;
-import hotline.api.query.IfRecordOpen;
 import hotline.api.page.Pages;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
+import hotline.api.view.BroadViews;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineAction;
@@ -59,14 +59,18 @@ public final class NoticePage {
         || (notice.state() == NoticeStatus.ACTIVATED && notice.broad() != null);
   }
 
-  /** Returns whether a flight is a sortie of this party that has been reported as flying, or has left. */
+  /**
+   * Returns whether a flight is a sortie of this party that has been reported as flying, or has
+   * left.
+   */
   public static boolean canChangeInFlight(PageContext page, FlightViews.Notice notice) {
     BroadViews.BroadFlight broad = notice.broad();
     return notice.own()
         && !page.isReadOnly()
         && notice.state() != NoticeStatus.ENDED
         && (notice.state() != NoticeStatus.ACCEPTED || (broad != null && broad.tookOff() != null))
-        && IfRecordOpen.queryOrEmpty(() -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
+        && IfRecordOpen.queryOrEmpty(
+                () -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
             .filter(each -> each.sortie() != null)
             .isPresent();
   }

@@ -80,14 +80,18 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         move ->
             AlternativeRequests.toFreeAlternative(
                 request.withoutBlocks(), move, flight.terms(), context.inputReader());
-    Optional<FlightCheck.FreeAlternative> alternative = advice.alternative().filter(_ -> !flight.hasWay()).map(describer);
+    Optional<FlightCheck.FreeAlternative> alternative =
+        advice.alternative().filter(_ -> !flight.hasWay()).map(describer);
     Sentence summary =
         conflicts.isEmpty()
             ? Sentence.of("notice.check.free")
             : alternative
                 .map(each -> Sentence.of("notice.check.alternative", each.words()))
                 // A move of the draft would need another way, which has not been checked.
-.or(() -> flight.hasWay() ? Optional.of(Sentence.of("change.no-alternative")) : advice.lastResort())
+                .or(() ->
+                    flight.hasWay()
+                        ? Optional.of(Sentence.of("change.no-alternative"))
+                        : advice.lastResort())
                 .orElseGet(() -> Sentence.of("notice.check.no-alternative"));
     NoticePreview preview = guidance.complete(planning.preview(flight, conflicts), flight, request);
     for (FlightObstacle each : preview.obstacles()) {

@@ -1,8 +1,5 @@
 package hotline.node.service.guidance;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.alarms.SpokenLevels;
@@ -20,7 +17,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words the amendments of a flight as an instruction to its pilot. */
@@ -30,7 +30,7 @@ final class AmendmentWording {
 
   private static final Pattern FLIGHT_LEVEL = Pattern.compile("(?i)FL ?0*(\\d+)");
 
-private AmendmentWording() {}
+  private AmendmentWording() {}
 
   /** An instruction in the released wording of the API, and as it is read out. */
   record Instruction(Sentence written, Sentence spoken) {
@@ -58,7 +58,8 @@ private AmendmentWording() {}
       Instant end,
       boolean isRoute,
       Object place,
-      List<EnteredSortie.Leg> legs, String where) {
+      List<EnteredSortie.Leg> legs,
+      String where) {
     List<String> legLevels() {
       return legs.stream().map(EnteredSortie.Leg::level).toList();
     }
@@ -97,7 +98,9 @@ private AmendmentWording() {}
             entered.start(),
             entered.end(),
             entered.isRoute(),
-            entered.isRoute() ? entered.routeLatLng() : footprints, List.of(), entered.where());
+            entered.isRoute() ? entered.routeLatLng() : footprints,
+            List.of(),
+            entered.where());
       }
       FlightParts parts = new FlightParts(NoticeService.toVolumeViews(planned));
       long endUs =
@@ -108,9 +111,12 @@ private AmendmentWording() {}
           parts.start(),
           Micros.toInstant(endUs),
           !paths.isEmpty(),
-          footprints, List.of(), ""); }
+          footprints,
+          List.of(),
+          "");
+    }
 
-private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, HeightBand band) {
+    private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, HeightBand band) {
       List<String> radii =
           sortie.legs().stream()
               .filter(leg -> leg.kind() == EnteredSortie.Kind.STAY)
@@ -123,8 +129,8 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
           entered.end(),
           true,
           List.of(entered.routeLatLng(), radii),
-          sortie.legs().stream()
-              .filter(EnteredSortie.Leg::isAirborne).toList(), "");
+          sortie.legs().stream().filter(EnteredSortie.Leg::isAirborne).toList(),
+          "");
     }
   }
 
@@ -136,17 +142,22 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
    * @param earlier the earlier versions, newest first
    * @param amendedInFlight when the flight was amended, or null if it was on the ground
    */
-  static Instruction describe(Version now, List<Version> earlier, @Nullable Instant amendedInFlight) {
+  static Instruction describe(
+      Version now, List<Version> earlier, @Nullable Instant amendedInFlight) {
     boolean isAirborne = amendedInFlight != null;
     Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight;
     List<Sentence> written = new ArrayList<>();
     List<Sentence> levels = new ArrayList<>();
-    List<Version> otherLevels = earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
+    List<Version> otherLevels =
+        earlier.stream().filter(each -> !each.levels().equals(now.levels())).toList();
     if (!now.legs().isEmpty()) {
       if (earlier.stream().anyMatch(each -> !each.legLevels().equals(now.legLevels()))) {
         List<String> all = now.legLevels();
         written.add(
-            Sentence.of("pilot.legs", new TitleNames.Identifier(String.join(", ", Set.copyOf(all).size() == 1 ? all.subList(0, 1) : all))));
+            Sentence.of(
+                "pilot.legs",
+                new TitleNames.Identifier(
+                    String.join(", ", Set.copyOf(all).size() == 1 ? all.subList(0, 1) : all))));
         levels.addAll(speakLegs(now, earlier, from));
       }
     } else if (!otherLevels.isEmpty()) {
@@ -159,7 +170,10 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
     if (startsAnew) {
       written.add(Sentence.of("pilot.start", now.start()));
       if (now.start().isAfter(from)) {
-        spoken.add(now.isRoute() ? Sentence.of("say.plan.depart", nearestMinute(now.start())) : Sentence.of("say.plan.not-before", minuteFrom(now.start().plusSeconds(59))));
+        spoken.add(
+            now.isRoute()
+                ? Sentence.of("say.plan.depart", nearestMinute(now.start()))
+                : Sentence.of("say.plan.not-before", minuteFrom(now.start().plusSeconds(59))));
       }
     }
     spoken.addAll(levels);
@@ -167,7 +181,8 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
     if (endsAnew) {
       written.add(Sentence.of("pilot.finish", now.end()));
     }
-    if (written.isEmpty() && earlier.stream().anyMatch(each -> each.band().floor() != now.band().floor())) {
+    if (written.isEmpty()
+        && earlier.stream().anyMatch(each -> each.band().floor() != now.band().floor())) {
       return Instruction.UNSPECIFIC;
     }
     if (earlier.stream().anyMatch(each -> !each.place().equals(now.place()))) {
@@ -175,10 +190,16 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
       spoken.add(speakPlace(now, from));
     }
     if (endsAnew || (startsAnew && !now.start().isAfter(from))) {
-      spoken.add(now.isRoute() ? Sentence.of("say.plan.arrive", nearestMinute(now.end())) : Sentence.of("say.plan.leave-by", minuteFrom(now.end())));
+      spoken.add(
+          now.isRoute()
+              ? Sentence.of("say.plan.arrive", nearestMinute(now.end()))
+              : Sentence.of("say.plan.leave-by", minuteFrom(now.end())));
     }
     return new Instruction(
-        Sentence.join(", ", written), spoken.isEmpty() && !written.isEmpty() ? Sentence.of("say.plan.unchanged") : Sentence.join(", ", spoken));
+        Sentence.join(", ", written),
+        spoken.isEmpty() && !written.isEmpty()
+            ? Sentence.of("say.plan.unchanged")
+            : Sentence.join(", ", spoken));
   }
 
   /** The margin of a route is at least half a minute, so its times may be rounded either way. */
@@ -196,7 +217,9 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
       return Sentence.of("pilot.amended");
     }
     if (!now.isRoute()) {
-      return Sentence.of("say.plan.area", new TitleNames.Identifier(String.join(", ", now.where().lines().toList())));
+      return Sentence.of(
+          "say.plan.area",
+          new TitleNames.Identifier(String.join(", ", now.where().lines().toList())));
     }
     List<Sentence> points = new ArrayList<>();
     for (EnteredSortie.Leg leg : now.legs()) {
@@ -204,14 +227,23 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
         var place = new TitleNames.Identifier(leg.place());
         points.add(
             leg.kind() == EnteredSortie.Kind.STAY
-                ? Sentence.of("say.plan.orbit", new TitleNames.Identifier(leg.detail()), place, nearestMinute(leg.span().end()))
+                ? Sentence.of(
+                    "say.plan.orbit",
+                    new TitleNames.Identifier(leg.detail()),
+                    place,
+                    nearestMinute(leg.span().end()))
                 : Sentence.of("say.plan.proceed", place));
       }
     }
-    return points.isEmpty() ? Sentence.of("say.plan.route", new TitleNames.Identifier(now.where())) : Sentence.join(", ", points);
+    return points.isEmpty()
+        ? Sentence.of("say.plan.route", new TitleNames.Identifier(now.where()))
+        : Sentence.join(", ", points);
   }
 
-  /** Names each level that has changed on a leg that is still ahead, with the place at which it begins. */
+  /**
+   * Names each level that has changed on a leg that is still ahead, with the place at which it
+   * begins.
+   */
   private static List<Sentence> speakLegs(Version now, List<Version> earlier, Instant from) {
     List<Sentence> parts = new ArrayList<>();
     @Nullable String lastSpoken = null;
@@ -219,15 +251,23 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
       EnteredSortie.Leg leg = now.legs().get(i);
       int index = i;
       boolean hasChanged =
-          earlier.stream().anyMatch(it -> it.legs().size() != now.legs().size() || !it.legs().get(index).level().equals(leg.level()));
+          earlier.stream()
+              .anyMatch(it ->
+                  it.legs().size() != now.legs().size()
+                      || !it.legs().get(index).level().equals(leg.level()));
       // A leg that keeps its level is named too if the pilot would otherwise stay at the new one.
-      if (!leg.span().end().isAfter(from) || leg.level().equals(lastSpoken) || (!hasChanged && lastSpoken == null)) {
+      if (!leg.span().end().isAfter(from)
+          || leg.level().equals(lastSpoken)
+          || (!hasChanged && lastSpoken == null)) {
         continue;
       }
       boolean isPresent = !leg.span().start().isAfter(from);
       List<EnteredSortie.Leg> before =
           isPresent
-              ? earlier.stream().flatMap(it -> it.legs().stream().filter(old -> old.span().end().isAfter(from)).limit(1)).toList()
+              ? earlier.stream()
+                  .flatMap(it ->
+                      it.legs().stream().filter(old -> old.span().end().isAfter(from)).limit(1))
+                  .toList()
               : now.legs().subList(Math.max(0, i - 1), i);
       Sentence level = ChangePhrases.maintain(directionTo(leg, before), speak(leg.level()));
       parts.add(
@@ -235,7 +275,10 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
               ? level
               : leg.kind() == EnteredSortie.Kind.STAY
                   ? Sentence.of("say.plan.in-orbit", new TitleNames.Identifier(leg.place()), level)
-                  : Sentence.of("say.plan.after", new TitleNames.Identifier(now.legs().get(i - 1).place()), level));
+                  : Sentence.of(
+                      "say.plan.after",
+                      new TitleNames.Identifier(now.legs().get(i - 1).place()),
+                      level));
       lastSpoken = hasChanged ? leg.level() : null;
     }
     return parts;
@@ -243,23 +286,25 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
 
   /** Returns 1 or -1 if a leg lies wholly above or below all of some others, and otherwise 0. */
   private static int directionTo(EnteredSortie.Leg leg, List<EnteredSortie.Leg> before) {
-    if (before.isEmpty() || Stream.concat(Stream.of(leg), before.stream()).anyMatch(it -> !it.level().startsWith("FL"))) {
+    if (before.isEmpty()
+        || Stream.concat(Stream.of(leg), before.stream())
+            .anyMatch(it -> !it.level().startsWith("FL"))) {
       return 0;
     }
     if (before.stream().allMatch(it -> it.span().ceilingFeet() < leg.span().floorFeet())) {
       return 1;
     }
-    return before.stream().allMatch(it -> it.span().floorFeet() > leg.span().ceilingFeet()) ? -1 : 0;
+    return before.stream().allMatch(it -> it.span().floorFeet() > leg.span().ceilingFeet())
+        ? -1
+        : 0;
   }
 
-/** Returns the end that a pilot would assume who knows the earlier version and the new start. */
+  /** Returns the end that a pilot would assume who knows the earlier version and the new start. */
   private static Instant expectedEnd(Version earlier, Version now) {
     return now.isRoute()
         ? earlier.end().plus(Duration.between(earlier.start(), now.start()))
         : earlier.end();
   }
-
-
 
   private static Instruction describeLevels(
       Version now, List<Version> earlier, boolean isAirborne) {
@@ -273,10 +318,8 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
           Sentence.of("pilot.climb", written), ChangePhrases.maintain(1, spoken));
     }
     return (isAirborne && earlier.stream().allMatch(each -> isBelow(now, each)))
-        ? new Instruction(
-            Sentence.of("pilot.descend", written), ChangePhrases.maintain(-1, spoken))
-        : new Instruction(
-            Sentence.of("pilot.levels", written), ChangePhrases.maintain(0, spoken));
+        ? new Instruction(Sentence.of("pilot.descend", written), ChangePhrases.maintain(-1, spoken))
+        : new Instruction(Sentence.of("pilot.levels", written), ChangePhrases.maintain(0, spoken));
   }
 
   /**
@@ -311,7 +354,11 @@ private static Version ofSortie(EnteredFlight entered, EnteredSortie sortie, Hei
     }
     Matcher top = FLIGHT_LEVEL.matcher(highest);
     return Sentence.of(
-        "say.block", SpokenLevels.of(lowest), top.matches() && FLIGHT_LEVEL.matcher(lowest).matches() ? top.group(1) : SpokenLevels.of(highest));
+        "say.block",
+        SpokenLevels.of(lowest),
+        top.matches() && FLIGHT_LEVEL.matcher(lowest).matches()
+            ? top.group(1)
+            : SpokenLevels.of(highest));
   }
 
   private static boolean differ(Instant one, Instant other) {

@@ -1,7 +1,5 @@
 package hotline.node.service.guidance;
 
-import hotline.node.own.FlightChangeStore;
-import java.util.stream.Stream;
 import hotline.airspace.AgreedMinima;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
@@ -22,6 +20,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
+import hotline.node.own.FlightChangeStore;
 import hotline.node.own.PilotInstructionStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
@@ -45,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePreviewQueries {
   private static final int COMPARED_VERSIONS_MAX = 20;
-private static final String CHANGE_ID_INFIX = ".change-";
+  private static final String CHANGE_ID_INFIX = ".change-";
   private static final int CACHED_RESULTS_MAX = 20_000;
 
   private record Amendments(NoticeRef current, long knownVersion, boolean isAirborne) {}
@@ -181,7 +181,7 @@ private static final String CHANGE_ID_INFIX = ".change-";
                   }
                 }));
     addChangesInFlight(instructions);
-instructions.sort(
+    instructions.sort(
         Comparator.comparing((PilotInstruction each) -> each.keepOut() == null)
             .thenComparing(PilotInstruction::name)
             .thenComparing(PilotInstruction::id));
@@ -189,19 +189,32 @@ instructions.sort(
   }
 
   private void addChangesInFlight(List<PilotInstruction> instructions) {
-    store.flightChanges().all().forEach((entity, made) ->
-        findLive(entity).filter(_ -> !made.untold().isEmpty()).ifPresent(flight -> {
-          var name = new TitleNames.Identifier(store.label(entity).orElseGet(() -> NoticeText.shortReference(entity)));
-          instructions.add(
-              new PilotInstruction(
-                  entity.hex() + CHANGE_ID_INFIX + made.count(),
-                  entity.hex(),
-                  name.toString(),
-                  Sentence.join(", ", made.untold().stream().map(ChangePhrases::summarise).toList()),
-                  null,
-                  false,
-                  Sentence.join(", ", Stream.<Object>concat(Stream.of(name), made.untold().stream().map(ChangePhrases::speak)).toList())));
-        }));
+    store
+        .flightChanges()
+        .all()
+        .forEach((entity, made) ->
+            findLive(entity)
+                .filter(_ -> !made.untold().isEmpty())
+                .ifPresent(flight -> {
+                  var name =
+                      new TitleNames.Identifier(
+                          store.label(entity).orElseGet(() -> NoticeText.shortReference(entity)));
+                  instructions.add(
+                      new PilotInstruction(
+                          entity.hex() + CHANGE_ID_INFIX + made.count(),
+                          entity.hex(),
+                          name.toString(),
+                          Sentence.join(
+                              ", ", made.untold().stream().map(ChangePhrases::summarise).toList()),
+                          null,
+                          false,
+                          Sentence.join(
+                              ", ",
+                              Stream.<Object>concat(
+                                      Stream.of(name),
+                                      made.untold().stream().map(ChangePhrases::speak))
+                                  .toList())));
+                }));
   }
 
   /** A level that was changed at the take-off is neither a climb nor a descent. */
@@ -322,8 +335,15 @@ instructions.sort(
           EntityId flight = new EntityId(HexFormat.of().parseHex(each.entity()));
           String keepOut = each.keepOut();
           if (each.id().contains(CHANGE_ID_INFIX)) {
-            store.flightChanges().update(flight, it ->
-                each.id().endsWith(CHANGE_ID_INFIX + it.count()) ? new FlightChangeStore.Changes(it.count(), it.version(), it.madeUs(), List.of()) : it);
+            store
+                .flightChanges()
+                .update(
+                    flight,
+                    it ->
+                        each.id().endsWith(CHANGE_ID_INFIX + it.count())
+                            ? new FlightChangeStore.Changes(
+                                it.count(), it.version(), it.madeUs(), List.of())
+                            : it);
           } else if (keepOut == null) {
             long version = Long.parseLong(each.id().substring(each.entity().length() + 1));
             stored.confirmVersion(new NoticeRef(flight, version));

@@ -17,7 +17,10 @@ import java.util.List;
  */
 public record DraftedFlight(
     Notice notice, FlightAirspace airspace, Sentence readBack, Terms terms, boolean hasWay) {
-DraftedFlight withWay(boolean isAdded) { return new DraftedFlight(notice, airspace, readBack, terms, isAdded); }
+  DraftedFlight withWay(boolean isAdded) {
+    return new DraftedFlight(notice, airspace, readBack, terms, isAdded);
+  }
+
   /** Returns the volumes that would be declared. */
   public List<ExactVolume> volumes() {
     return airspace.declared();

@@ -61,7 +61,8 @@ final class EnteredFlightViews {
 
   private record Key(NoticeRef notice, long localShiftUs) {}
 
-  private record Cached(Terms terms, PointList points, long changeCount, Optional<EnteredFlight> flight) {}
+  private record Cached(
+      Terms terms, PointList points, long changeCount, Optional<EnteredFlight> flight) {}
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -86,9 +87,12 @@ final class EnteredFlightViews {
     var key = new Key(notice, localShiftUs);
     Cached cached = cache.get(key);
     PointList points = context.ownPoints();
-// The route of a broad flight can change without a new version.
-long changeCount = store.flightChanges().of(notice.entity()).count();
-    if (cached == null || !cached.terms().equals(terms) || !cached.points().equals(points) || cached.changeCount() != changeCount) {
+    // The route of a broad flight can change without a new version.
+    long changeCount = store.flightChanges().of(notice.entity()).count();
+    if (cached == null
+        || !cached.terms().equals(terms)
+        || !cached.points().equals(points)
+        || cached.changeCount() != changeCount) {
       try {
         cached = new Cached(terms, points, changeCount, load(notice, localShiftUs, terms));
       } catch (IOException e) {
@@ -130,7 +134,9 @@ long changeCount = store.flightChanges().of(notice.entity()).count();
       moved = moved.plus(store.moveRestrictions().totalDisplacement(version));
       if (!repeatsPreviousVolumes(entry)) {
         // A move of a flying aircraft appends blocks for the change of level, which are left out.
-        int count = Math.max(0, store.ownAirspace(entry.notice()).flown().volumes().size() - entry.addedCount());
+        int count =
+            Math.max(
+                0, store.ownAirspace(entry.notice()).flown().volumes().size() - entry.addedCount());
         List<ExactVolume> volumes = airspace.flown().volumes().stream().limit(count).toList();
         return volumes.isEmpty()
             ? Optional.empty()

@@ -29,17 +29,18 @@ final class FlightReader {
    * A flight that has been read.
    *
    * @param members the further aircraft of a formation; null keeps the present ones
- * @param addedCount how many volumes have been added, because the flight is in the air
- */
-record Flight(FlightAirspace airspace, Sentence readBack, @Nullable List<String> members, int addedCount) {}
+   * @param addedCount how many volumes have been added, because the flight is in the air
+   */
+  record Flight(
+      FlightAirspace airspace, Sentence readBack, @Nullable List<String> members, int addedCount) {}
 
   private final ViewContext context;
   private final PrivateStore store;
 
   private final FlownFlights flown;
 
-FlightReader(ViewContext context, PrivateStore store, FlownFlights flown) {
-this.flown = flown;
+  FlightReader(ViewContext context, PrivateStore store, FlownFlights flown) {
+    this.flown = flown;
     this.context = context;
     this.store = store;
   }
@@ -62,14 +63,21 @@ this.flown = flown;
       FlightAirspace airspace =
           keepingLegs(airspaceOf(request, parsed.route(), amended, terms), amended);
       List<ExactVolume> way =
-          amended == null || airspace.hasLostRoute() ? List.of() : flown.additionsTo(amended, airspace.flown(), terms);
+          amended == null || airspace.hasLostRoute()
+              ? List.of()
+              : flown.additionsTo(amended, airspace.flown(), terms);
       if (amended != null && !way.isEmpty()) {
         airspace = withWay(store.ownAirspace(amended.versionRef()), airspace, way, terms);
       }
       requireAllowedCount(airspace, terms);
       requireNotOver(parsed.volumes(), request);
       return new Flight(
-          airspace, way.isEmpty() ? parsed.readBack() : parsed.readBack().followedBy(Sentence.of("change.way")), members, way.size());
+          airspace,
+          way.isEmpty()
+              ? parsed.readBack()
+              : parsed.readBack().followedBy(Sentence.of("change.way")),
+          members,
+          way.size());
     } catch (IOException e) {
       throw new RefusedException(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     } catch (BadInput input) {
@@ -80,13 +88,15 @@ this.flown = flown;
   }
 
   /** Returns an amended flight with its way. A broad one keeps the blocks that it had. */
-  static FlightAirspace withWay(FlightAirspace earlier, FlightAirspace next, List<ExactVolume> way, Terms terms) {
+  static FlightAirspace withWay(
+      FlightAirspace earlier, FlightAirspace next, List<ExactVolume> way, Terms terms) {
     return (earlier.isBroad() && next.isBroad() ? earlier : next)
         .changedInFlight(next.flown().followedBy(way), terms.separation().datumMarginFt());
   }
 
   /** Keeps the legs of a sortie whose volumes are only restated. */
-  private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended) throws IOException {
+  private FlightAirspace keepingLegs(FlightAirspace next, @Nullable Notice amended)
+      throws IOException {
     Sortie legs = amended == null ? null : store.ownAirspace(amended.versionRef()).flown().sortie();
     return legs == null || next.flown().sortie() != null ? next : next.withLegs(legs).orElse(next);
   }

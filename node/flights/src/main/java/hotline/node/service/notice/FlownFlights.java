@@ -1,14 +1,12 @@
 package hotline.node.service.notice;
 
-import hotline.flight.ChangeOfPlan;
-import hotline.line.commitment.ExactVolume;
-import hotline.flight.FlightDelay;
-import hotline.flight.FlownRoute;
-import java.util.stream.LongStream;
 import hotline.airspace.AgreedMinima;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.ChangeOfPlan;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
+import hotline.flight.FlownRoute;
 import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -16,6 +14,7 @@ import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
@@ -39,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,12 +91,22 @@ public final class FlownFlights {
    *
    * @param earlier the old plan, at the times at which the aircraft flies it
    */
-  Optional<ChangeOfPlan> changeOf(Notice flight, List<ExactVolume> earlier, long fromUs, Terms terms) {
+  Optional<ChangeOfPlan> changeOf(
+      Notice flight, List<ExactVolume> earlier, long fromUs, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    ChangeOfPlan.Sighting sighting = isAirborne(flight) ? delays.sightingOf(flight.entity()).orElse(null) : null;
-    boolean isRetracted = store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
-    return Optional.of(new ChangeOfPlan(earlier, sighting, Math.min(nowUs, fromUs), fromUs, terms.separation().datumMarginFt()))
-        .filter(each -> isAirborne(flight) && (sighting != null || !isRetracted) && each.isUnderWay());
+    ChangeOfPlan.Sighting sighting =
+        isAirborne(flight) ? delays.sightingOf(flight.entity()).orElse(null) : null;
+    boolean isRetracted =
+        store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
+    return Optional.of(
+            new ChangeOfPlan(
+                earlier,
+                sighting,
+                Math.min(nowUs, fromUs),
+                fromUs,
+                terms.separation().datumMarginFt()))
+        .filter(
+            each -> isAirborne(flight) && (sighting != null || !isRetracted) && each.isUnderWay());
   }
 
   /**
@@ -111,13 +121,17 @@ public final class FlownFlights {
     long nowUs = Micros.fromInstant(context.clock().instant());
     Timing timing = delays.timingOn(flight.entity(), present, terms);
     List<ExactVolume> earlier =
-        LongStream.of(timing.earliestUs(), timing.latestUs()).distinct().boxed()
+        LongStream.of(timing.earliestUs(), timing.latestUs())
+            .distinct()
+            .boxed()
             .flatMap(us -> FlightDelay.delayed(present.volumes(), us).stream())
             .toList();
     long delayUs = delays.timingOn(flight.entity(), next, terms).latestUs();
     FlownRoute real = next.shifted(delayUs).orElse(next);
-    List<ExactVolume> way = changeOf(flight, earlier, nowUs, terms).map(it -> it.additionsTo(real)).orElse(List.of());
-    // The second copy has the times of the route, so that it fits once the flight is shifted by its delay.
+    List<ExactVolume> way =
+        changeOf(flight, earlier, nowUs, terms).map(it -> it.additionsTo(real)).orElse(List.of());
+    // The second copy has the times of the route, so that it fits once the flight is shifted by its
+    // delay.
     return Stream.concat(
             way.stream().filter(each -> delayUs == 0 || each.volume().times().endUs() > nowUs),
             FlightDelay.delayed(way, -delayUs).stream())
@@ -125,9 +139,14 @@ public final class FlownFlights {
         .toList();
   }
 
-  /** Returns the version that holds a flight's latest change in flight, even if that is not recorded. */
+  /**
+   * Returns the version that holds a flight's latest change in flight, even if that is not
+   * recorded.
+   */
   NoticeRef latestVersionOf(Notice flight) {
-    return new NoticeRef(flight.entity(), Math.max(flight.version(), store.flightChanges().of(flight.entity()).version()));
+    return new NoticeRef(
+        flight.entity(),
+        Math.max(flight.version(), store.flightChanges().of(flight.entity()).version()));
   }
 
   Timing timingOn(EntityId flight, FlownRoute route, Terms terms) {
@@ -199,11 +218,15 @@ public final class FlownFlights {
             })
         .forEach(each -> refs.add(each.versionRef()));
     // Until a change in flight is recorded, the aircraft may be on either route.
-    store.flightChanges().all().forEach((entity, changes) ->
-        context
-            .read(state -> state.notices().findLive(entity))
-            .filter(it -> it.mode() == context.config().mode() && it.version() < changes.version())
-            .ifPresent(each -> refs.add(latestVersionOf(each))));
+    store
+        .flightChanges()
+        .all()
+        .forEach((entity, changes) ->
+            context
+                .read(state -> state.notices().findLive(entity))
+                .filter(
+                    it -> it.mode() == context.config().mode() && it.version() < changes.version())
+                .ifPresent(each -> refs.add(latestVersionOf(each))));
     AgreedMinima minima = terms.minima();
     Map<NoticeRef, Prepared> next = new LinkedHashMap<>();
     for (NoticeRef ref : refs) {

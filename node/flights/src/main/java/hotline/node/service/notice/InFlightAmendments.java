@@ -1,38 +1,38 @@
 package hotline.node.service.notice;
 
-import hotline.flight.AllocationCheck;
-import java.util.ArrayList;
-import hotline.text.BadInput;
-import hotline.flight.ChangeOfPlan;
-import hotline.node.own.EnteredFlightStore;
-import hotline.line.base.EntityId;
-import hotline.line.commitment.ExactVolume;
-import hotline.flight.FlightAirspace;
-import hotline.api.request.FlightChange;
-import hotline.flight.FlightDelay;
-import hotline.api.view.FlightViews;
-import hotline.flight.FlownRoute;
-import java.io.IOException;
-import hotline.flight.Itinerary;
-import hotline.line.terms.LevelAllocation;
-import hotline.node.service.common.LevelWarnings;
-import java.util.List;
-import hotline.node.base.Micros;
-import hotline.line.notice.Notice;
-import hotline.api.view.NoticePreview;
-import hotline.line.base.NoticeRef;
-import hotline.api.request.NoticeRequest;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import hotline.node.own.PrivateStore;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
-import hotline.text.Sentence;
-import hotline.node.service.common.SigningContext;
-import hotline.line.terms.Terms;
+import hotline.api.request.FlightChange;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.FlightViews;
+import hotline.api.view.NoticePreview;
+import hotline.flight.AllocationCheck;
+import hotline.flight.ChangeOfPlan;
+import hotline.flight.FlightAirspace;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
+import hotline.flight.Itinerary;
 import hotline.flight.TerrainCheck;
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.notice.Notice;
+import hotline.line.terms.LevelAllocation;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.FlightChangeStore.Changes;
 import hotline.node.own.FlightChangeStore.Instruction;
+import hotline.node.own.PrivateStore;
+import hotline.node.service.common.LevelWarnings;
+import hotline.node.service.common.SigningContext;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Prepares, stores and signs the changes of sorties that are flying. This class is thread-safe. */
 public final class InFlightAmendments {
@@ -44,7 +44,11 @@ public final class InFlightAmendments {
    * @param instruction null if the pilot has nothing to do
    */
   public record Option(
-      long atUs, FlightAirspace airspace, boolean amends, NoticeRequest.@Nullable Route entered, @Nullable Instruction instruction) {}
+      long atUs,
+      FlightAirspace airspace,
+      boolean amends,
+      NoticeRequest.@Nullable Route entered,
+      @Nullable Instruction instruction) {}
 
   private final SigningContext context;
   private final PrivateStore store;
@@ -52,7 +56,12 @@ public final class InFlightAmendments {
   private final PlanningService planning;
   private final FlownFlights flown;
 
-  public InFlightAmendments(SigningContext context, PrivateStore store, NoticeService notices, PlanningService planning, FlownFlights flown) {
+  public InFlightAmendments(
+      SigningContext context,
+      PrivateStore store,
+      NoticeService notices,
+      PlanningService planning,
+      FlownFlights flown) {
     this.context = context;
     this.store = store;
     this.notices = notices;
@@ -70,10 +79,12 @@ public final class InFlightAmendments {
    *
    * @throws BadInput if the flight cannot make that change then
    */
-  public Option optionAt(Notice flight, NoticeRequest.ChangeInFlight request, long nowUs, long atUs, Terms terms) {
+  public Option optionAt(
+      Notice flight, NoticeRequest.ChangeInFlight request, long nowUs, long atUs, Terms terms) {
     FlightAirspace recorded = notices.ownAirspace(flight.versionRef());
     FlightAirspace latest = latestAirspaceOf(flight);
-    if (request.change() == FlightChange.DECLARE && flown.latestVersionOf(flight).version() > flight.version()) {
+    if (request.change() == FlightChange.DECLARE
+        && flown.latestVersionOf(flight).version() > flight.version()) {
       return new Option(atUs, latest, true, null, null);
     }
     if (latest.flown().sortie() == null) {
@@ -81,11 +92,19 @@ public final class InFlightAmendments {
     }
     MeasuredDelays.Delay measured = flown.measurements().byFlight().get(flight.entity());
     Itinerary.Progress progress =
-        measured != null && measured.isSeen() && measured.route().equals(latest.flown()) ? measured.progress() : null;
+        measured != null && measured.isSeen() && measured.route().equals(latest.flown())
+            ? measured.progress()
+            : null;
     FlownRoute real = asFlown(flight, latest, progress, terms);
     SortieChange.Result changed =
         new SortieChange(
-                request, Objects.requireNonNull(real.sortie()), progress == null ? 0 : progress.leg(), nowUs, atUs, context.bandReader(), terms)
+                request,
+                Objects.requireNonNull(real.sortie()),
+                progress == null ? 0 : progress.leg(),
+                nowUs,
+                atUs,
+                context.bandReader(),
+                terms)
             .apply();
     // The old plan includes the way of an earlier change, which the aircraft may still be flying.
     FlownRoute earlier = FlownRoute.of(changed.flown()).followedBy(latest.flown().appended());
@@ -101,30 +120,51 @@ public final class InFlightAmendments {
                 .changeOf(flight, earlier.volumes(), atUs, terms)
                 .orElseThrow(() -> new BadInput("change.not-flying"))
                 .additionsTo(next, changed.turnsFrom());
-    FlightAirspace airspace = recorded.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
+    FlightAirspace airspace =
+        recorded.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
     FlightReader.requireAllowedCount(airspace, terms);
-    return new Option(atUs, airspace, !airspace.declared().equals(recorded.declared()), changed.entered(), changed.instruction());
+    return new Option(
+        atUs,
+        airspace,
+        !airspace.declared().equals(recorded.declared()),
+        changed.entered(),
+        changed.instruction());
   }
 
-  /** Returns a sortie at its delay, and with the stay in which its aircraft has remained too long. */
-  private FlownRoute asFlown(Notice flight, FlightAirspace airspace, Itinerary.@Nullable Progress progress, Terms terms) {
+  /**
+   * Returns a sortie at its delay, and with the stay in which its aircraft has remained too long.
+   */
+  private FlownRoute asFlown(
+      Notice flight, FlightAirspace airspace, Itinerary.@Nullable Progress progress, Terms terms) {
     FlownRoute route = airspace.flown();
     long delayUs =
         progress == null
             ? flown.timingOn(flight.entity(), route, terms).earliestUs()
             : FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
     FlightAirspace shifted = FlightAirspace.exact(route.shifted(delayUs).orElse(route));
-    int stay = progress == null ? 0 : Objects.requireNonNull(route.sortie()).airborneStays().indexOf(progress.leg()) + 1;
+    int stay =
+        progress == null
+            ? 0
+            : Objects.requireNonNull(route.sortie()).airborneStays().indexOf(progress.leg()) + 1;
     long overUs =
         stay == 0 || progress == null
             ? 0
             : Micros.fromInstant(context.clock().instant())
                 + ChangeOfPlan.REACTION_US / 2
-                - Objects.requireNonNull(shifted.flown().sortie()).legs().get(progress.leg()).endUs();
-    return (progress != null && progress.overstayUs() > 0 ? shifted.withLongerStay(stay, overUs).orElse(shifted) : shifted).flown();
+                - Objects.requireNonNull(shifted.flown().sortie())
+                    .legs()
+                    .get(progress.leg())
+                    .endUs();
+    return (progress != null && progress.overstayUs() > 0
+            ? shifted.withLongerStay(stay, overUs).orElse(shifted)
+            : shifted)
+        .flown();
   }
 
-  /** Returns what the terrain, the agreed lines, the conditions and the terms newly say against an option. */
+  /**
+   * Returns what the terrain, the agreed lines, the conditions and the terms newly say against an
+   * option.
+   */
   public List<Sentence> cautionsFor(Notice flight, Option option, Terms terms) {
     FlightAirspace present = notices.ownAirspace(flight.versionRef());
     List<Sentence> cautions = new ArrayList<>(remarksOn(flight, option.airspace, terms));
@@ -140,7 +180,8 @@ public final class InFlightAmendments {
     if (isNewGround && terrainAhead(option.airspace, terms).isLowOverUnknownTerrain()) {
       cautions.add(Sentence.of("change.caution.terrain"));
     }
-    if (option.amends && planning.previewAmendment(flight, option.airspace, terms).seen().late()
+    if (option.amends
+        && planning.previewAmendment(flight, option.airspace, terms).seen().late()
         && notices.notice(flight.entity().hex()).filter(FlightViews.Notice::late).isEmpty()) {
       cautions.add(Sentence.of("board.caution.late-notice"));
     }
@@ -161,9 +202,14 @@ public final class InFlightAmendments {
     long nowUs = Micros.fromInstant(context.clock().instant());
     List<Sentence> remarks = new ArrayList<>();
     remarks.add(LevelWarnings.describe(terrain, terms));
-    remarks.add(LevelWarnings.describe(AllocationCheck.of(airspace.flown(), context.party(), LevelAllocation.of(terms), nowUs), terrain));
+    remarks.add(
+        LevelWarnings.describe(
+            AllocationCheck.of(airspace.flown(), context.party(), LevelAllocation.of(terms), nowUs),
+            terrain));
     preview.crossings().forEach(each -> remarks.add(Sentence.of("notice.crossing", each.words())));
-    preview.seen().covered().stream().filter(each -> !each.covered()).forEach(each -> remarks.add(each.why()));
+    preview.seen().covered().stream()
+        .filter(each -> !each.covered())
+        .forEach(each -> remarks.add(each.why()));
     remarks.removeIf(Sentence::isEmpty);
     return remarks;
   }
@@ -180,9 +226,16 @@ public final class InFlightAmendments {
     NoticeRequest.Route route =
         option.entered != null
             ? option.entered
-            : new SortieSteps(Objects.requireNonNull(option.airspace.flown().sortie()), context.inputReader()).toRoute();
+            : new SortieSteps(
+                    Objects.requireNonNull(option.airspace.flown().sortie()), context.inputReader())
+                .toRoute();
     String request =
-        EnteredFlightStore.toJson(NoticeRequest.Declare.builder(flight.category()).route(route).broad(option.airspace.isBroad()).build(), 0);
+        EnteredFlightStore.toJson(
+            NoticeRequest.Declare.builder(flight.category())
+                .route(route)
+                .broad(option.airspace.isBroad())
+                .build(),
+            0);
     long nowUs = Micros.fromInstant(context.clock().instant());
     try {
       // The airspace is stored first, because the entry of the change refers to it.
@@ -191,20 +244,33 @@ public final class InFlightAmendments {
       } else {
         store.replaceRoute(ref, request, option.airspace);
       }
-      store.flightChanges().update(id, it -> it.followedBy(option.instruction, ref.version(), nowUs));
+      store
+          .flightChanges()
+          .update(id, it -> it.followedBy(option.instruction, ref.version(), nowUs));
       if (!option.amends) {
         return Reply.ok(Sentence.of("change.stored"));
       }
-      if (DeclaredExtents.isRefusedBySuspension(context, flight, option.airspace.declared(), terms)) {
+      if (DeclaredExtents.isRefusedBySuspension(
+          context, flight, option.airspace.declared(), terms)) {
         return Reply.ok(Sentence.of("change.not-told"));
       }
       Reply reply =
-          planning.declare(ref, flight.category(), null, request, option.airspace, null, flight.release(), terms, context.statements()::submit);
+          planning.declare(
+              ref,
+              flight.category(),
+              null,
+              request,
+              option.airspace,
+              null,
+              flight.release(),
+              terms,
+              context.statements()::submit);
       if (!reply.done()) {
         store.flightChanges().update(id, _ -> earlier);
       }
       return reply.state() == Reply.State.QUEUED
-          ? reply.withState(reply.state(), Sentence.of("change.not-told-yet").followedBy(reply.sentence()))
+          ? reply.withState(
+              reply.state(), Sentence.of("change.not-told-yet").followedBy(reply.sentence()))
           : reply;
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));

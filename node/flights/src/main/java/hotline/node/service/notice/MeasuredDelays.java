@@ -1,10 +1,9 @@
 package hotline.node.service.notice;
 
-import hotline.flight.ChangeOfPlan;
-import java.util.Objects;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.api.view.EnteredFlight;
+import hotline.flight.ChangeOfPlan;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
@@ -31,6 +30,7 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -53,7 +53,7 @@ final class MeasuredDelays {
 
   private static final long SIGHTING_AGE_MAX_US = 20_000_000;
 
-/** The states in which an aircraft is airborne at a trusted position. */
+  /** The states in which an aircraft is airborne at a trusted position. */
   private static final Set<PlanAdherence> COMPARED =
       EnumSet.of(
           PlanAdherence.NOT_ACTIVE,
@@ -278,7 +278,10 @@ final class MeasuredDelays {
     Place place = track.place();
     Integer milliknots = track.speedMilliknots();
     long ageUs = Math.max(0, nowUs - track.placeUs() - picture.clockOffsetUs());
-    return place == null || milliknots == null || ageUs > SIGHTING_AGE_MAX_US || !COMPARED.contains(statuses.getFirst().state())
+    return place == null
+            || milliknots == null
+            || ageUs > SIGHTING_AGE_MAX_US
+            || !COMPARED.contains(statuses.getFirst().state())
         ? Optional.empty()
         : Optional.of(
             new ChangeOfPlan.Sighting(

@@ -51,7 +51,8 @@ public final class OwnMeetings {
             delays.atUs(),
             delays.changeCount(),
             store.aircraftIdentifiers().updateCount(),
-            store.intendedMeetings().version(), store.flightChanges().all());
+            store.intendedMeetings().version(),
+            store.flightChanges().all());
     Result known = last;
     Terms terms = context.terms().orElse(null);
     if (terms != null && !inputs.equals(known.inputs)) {

@@ -1,6 +1,5 @@
 package hotline.node.service.notice;
 
-import hotline.node.own.EnteredFlightStore;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -28,6 +27,7 @@ import hotline.node.base.RunningTasks;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.StatementText;
 import hotline.node.own.AircraftIdentifierStore;
+import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
@@ -190,7 +190,8 @@ public final class PlanningService {
               ref,
               request.category(),
               request.label(),
-              EnteredFlightStore.toJson(request, flight.addedCount()), flight.airspace(),
+              EnteredFlightStore.toJson(request, flight.addedCount()),
+              flight.airspace(),
               request.answers(),
               normaliseReleaseRecipients(request.release()),
               terms,
@@ -264,11 +265,14 @@ public final class PlanningService {
       FlightReader.Flight flight,
       Terms terms) {
     return toDraft(
-        ref,
-        amended,
-        request.category(),
-        normaliseReleaseRecipients(request.release()),
-        flight.airspace(), flight.readBack(), terms).withWay(flight.addedCount() > 0);
+            ref,
+            amended,
+            request.category(),
+            normaliseReleaseRecipients(request.release()),
+            flight.airspace(),
+            flight.readBack(),
+            terms)
+        .withWay(flight.addedCount() > 0);
   }
 
   private DraftedFlight toDraft(

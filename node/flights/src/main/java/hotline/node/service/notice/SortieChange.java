@@ -1,35 +1,36 @@
 package hotline.node.service.notice;
 
-import hotline.text.BadInput;
-import hotline.airspace.typed.BandReader;
-import hotline.flight.ChangeOfPlan;
 import hotline.airspace.Circle;
-import java.util.EnumMap;
-import hotline.api.request.FlightChange;
-import hotline.flight.FlightDelay;
 import hotline.airspace.HeightBand;
-import hotline.flight.Heights;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import hotline.api.request.NoticeRequest;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
 import hotline.airspace.Position;
-import hotline.flight.Sortie;
-import hotline.flight.SortieBuilder;
-import hotline.api.input.SortieText;
-import java.util.stream.Stream;
-import hotline.line.terms.Terms;
 import hotline.airspace.TimeInterval;
+import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedSpeed;
+import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
+import hotline.api.request.FlightChange;
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredSortie.Kind;
+import hotline.flight.ChangeOfPlan;
+import hotline.flight.FlightDelay;
+import hotline.flight.Heights;
+import hotline.flight.Sortie;
+import hotline.flight.SortieBuilder;
+import hotline.line.terms.Terms;
 import hotline.node.own.FlightChangeStore.Instruction;
+import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.node.service.notice.SortieSteps.Step;
+import hotline.text.BadInput;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies one change in flight to the legs of a sortie, from a given time on. The legs before that
@@ -56,7 +57,12 @@ final class SortieChange {
    * @param flown the sortie as the aircraft flies it until the change
    * @param turnsFrom where the aircraft may be when it turns to a new leg, or null if it does not
    */
-  record Result(Sortie flown, Sortie next, NoticeRequest.Route entered, @Nullable Circle turnsFrom, Instruction instruction) {}
+  record Result(
+      Sortie flown,
+      Sortie next,
+      NoticeRequest.Route entered,
+      @Nullable Circle turnsFrom,
+      Instruction instruction) {}
 
   private final NoticeRequest.ChangeInFlight request;
   private final BandReader bands;
@@ -75,7 +81,13 @@ final class SortieChange {
    * @param firstPossibleLeg the leg on which a track has last shown the aircraft, or 0
    */
   SortieChange(
-      NoticeRequest.ChangeInFlight request, Sortie flown, int firstPossibleLeg, long nowUs, long atUs, BandReader bands, Terms terms) {
+      NoticeRequest.ChangeInFlight request,
+      Sortie flown,
+      int firstPossibleLeg,
+      long nowUs,
+      long atUs,
+      BandReader bands,
+      Terms terms) {
     this.request = request;
     this.flown = flown;
     this.firstPossibleLeg = firstPossibleLeg;
@@ -92,7 +104,11 @@ final class SortieChange {
       case LEVEL -> changeLevel();
       case STAY -> stayLonger();
       case LEAVE -> leave();
-      case RETURN -> flyTo(steps.getLast().place(), steps.getLast().position(), steps.getLast().kind() == Kind.LANDING ? steps.getLast().detail() : null);
+      case RETURN ->
+          flyTo(
+              steps.getLast().place(),
+              steps.getLast().position(),
+              steps.getLast().kind() == Kind.LANDING ? steps.getLast().detail() : null);
       case DIVERT -> divert();
       case DECLARE -> throw new BadInput("change.nothing-to-declare");
     };
@@ -105,18 +121,35 @@ final class SortieChange {
       throw new BadInput("change.not-flying");
     }
     int first = divide(legAt(atUs));
-    int last = Boolean.TRUE.equals(request.laterLegs()) ? steps.size() - 1 : lastOfSameKind(first);
-    Step before = steps.get(first);
+    int last = Boolean.TRUE.equals(request.laterLegs()) ? steps.size() - 1 : endOfStay(first);
+
     if (steps.subList(first, last + 1).stream().allMatch(each -> each.at(level).equals(each))) {
       throw new BadInput("change.same-level", level);
     }
     IntStream.rangeClosed(first, last).forEach(i -> steps.set(i, steps.get(i).at(level)));
-    boolean resumes = before.kind() == Kind.TRANSIT && last + 1 < steps.size() && steps.get(last + 1).kind() != Kind.LANDING;
+    Resumption resumes = resumptionAfter(last, level);
     Sortie next = buildWithRoomToLand(first);
-    return result(next, null, level, directionOf(next, first), resumes ? steps.get(last).place() : "", 0);
+    return result(next, null, level, directionOf(next, first), "", resumes);
   }
 
-  /** Returns the direction of the change into a leg, if the aircraft's present level makes it certain. */
+  private @Nullable Resumption resumptionAfter(int last, String level) {
+    Step next = last + 1 < steps.size() ? steps.get(last + 1) : null;
+    if (next == null || next.level().isEmpty() || next.level().equals(level)) {
+      return null;
+    }
+    Step changed = steps.get(last);
+    return new Resumption(
+        changed.kind() == Kind.STAY
+            ? Resumption.Point.LEAVING_HOLD
+            : next.kind() == Kind.STAY ? Resumption.Point.ENTERING_HOLD : Resumption.Point.PASSING,
+        changed.place(),
+        next.level());
+  }
+
+  /**
+   * Returns the direction of the change into a leg, if the aircraft's present level makes it
+   * certain.
+   */
   private int directionOf(Sortie next, int leg) {
     if (leg == 0) {
       return 0;
@@ -146,7 +179,10 @@ final class SortieChange {
             findStay(RECENT_STAY_US)
                 .or(() -> stays().filter(i -> flown.legs().get(i).startUs() > nowUs).findFirst())
                 .orElseThrow(() -> new BadInput("change.no-stay")));
-    long endUs = MINUTE_US * Math.ceilDiv(Math.max(nowUs, flown.legs().get(stay).endUs()) + minutes * MINUTE_US, MINUTE_US);
+    long endUs =
+        MINUTE_US
+            * Math.ceilDiv(
+                Math.max(nowUs, flown.legs().get(stay).endUs()) + minutes * MINUTE_US, MINUTE_US);
     keepInStayUntil(stay, nowUs);
     steps.set(stay, steps.get(stay).lasting(endUs - flown.legs().get(stay).startUs()));
     return new Result(
@@ -154,12 +190,21 @@ final class SortieChange {
         edited.build(bands, terms),
         edited.toRoute(),
         null,
-        new Instruction(FlightChange.STAY, 0, "", 0, steps.get(stay).place(), endUs, steps.get(stay).kind() == Kind.LANDING));
+        new Instruction(
+            FlightChange.STAY,
+            0,
+            "",
+            0,
+            steps.get(stay).place(),
+            endUs,
+            steps.get(stay).kind() == Kind.LANDING,
+            null));
   }
 
   /** The officer says that the aircraft is still in its stay, even if the plan has it elsewhere. */
   private Result leave() {
-    int found = findStay(FlightDelay.DELAY_MAX_US).orElseThrow(() -> new BadInput("change.no-stay"));
+    int found =
+        findStay(FlightDelay.DELAY_MAX_US).orElseThrow(() -> new BadInput("change.no-stay"));
     int last = endOfStay(found);
     if (last == steps.size() - 1) {
       throw new BadInput("change.no-next-leg");
@@ -173,20 +218,27 @@ final class SortieChange {
     if (left.kind() == Kind.LANDING) {
       steps.set(stay, left.lasting(stayedUs));
       return new Result(
-          flown, edited.build(bands, terms), edited.toRoute(), null, new Instruction(FlightChange.LEAVE, laterUs(), "", 0, left.place(), 0, true));
+          flown,
+          edited.build(bands, terms),
+          edited.toRoute(),
+          null,
+          new Instruction(FlightChange.LEAVE, laterUs(), "", 0, left.place(), 0, true, null));
     }
     steps.set(stay, left.lasting(stayedUs + ChangeOfPlan.REACTION_US / 2));
     if (following.kind() != Kind.TRANSIT) {
-      return result(buildWithRoomToLand(divide(stay)), null, "", 0, following.place(), 0);
+      return result(buildWithRoomToLand(divide(stay)), null, "", 0, following.place(), null);
     }
     // The aircraft sets out from anywhere in its circle, and so is early or late on all later legs.
     double knots = TypedSpeed.parseKnots(following.detail());
-    Circle start = ChangeOfPlan.turningCircle(left.position(), TypedDistance.mm(left.detail()), knots);
-    long marginUs = SortieBuilder.flightTimeUs(start.radiusMm(), knots) + ChangeOfPlan.REACTION_US / 2;
+    Circle start =
+        ChangeOfPlan.turningCircle(left.position(), TypedDistance.mm(left.detail()), knots);
+    long marginUs =
+        SortieBuilder.flightTimeUs(start.radiusMm(), knots) + ChangeOfPlan.REACTION_US / 2;
     if (marginUs > flown.assumptions().timeMarginUs()) {
-      edited.options.put(Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
+      edited.options.put(
+          Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
     }
-    return result(buildWithRoomToLand(stay + 1), start, "", 0, following.place(), 0);
+    return result(buildWithRoomToLand(stay + 1), start, "", 0, following.place(), null);
   }
 
   private Result divert() {
@@ -211,7 +263,9 @@ final class SortieChange {
     present = legAt(atUs);
     Step left = steps.get(present);
     String speed =
-        Stream.concat(steps.subList(present, steps.size()).stream(), steps.subList(0, present).reversed().stream())
+        Stream.concat(
+                steps.subList(present, steps.size()).stream(),
+                steps.subList(0, present).reversed().stream())
             .filter(each -> each.kind() == Kind.TRANSIT)
             .map(Step::detail)
             .findFirst()
@@ -219,12 +273,21 @@ final class SortieChange {
     double knots = TypedSpeed.parseKnots(speed);
     int first = divide(present);
     Position from = first == 0 ? flown.origin() : steps.get(first - 1).position();
-    boolean hasLevel = request.change() == FlightChange.DIVERT && request.level() != null && !request.level().isBlank();
+    boolean hasLevel =
+        request.change() == FlightChange.DIVERT
+            && request.level() != null
+            && !request.level().isBlank();
     String level = hasLevel ? requiredLevel() : left.level();
     steps.subList(first, steps.size()).clear();
     steps.add(
         from.equals(position)
-            ? new Step(Kind.STAY, place, position, level, left.kind() == Kind.STAY ? left.detail() : HOLD_RADIUS, MINUTE_US)
+            ? new Step(
+                Kind.STAY,
+                place,
+                position,
+                level,
+                left.kind() == Kind.STAY ? left.detail() : HOLD_RADIUS,
+                MINUTE_US)
             : new Step(Kind.TRANSIT, place, position, level, speed, 0));
     if (elevation != null) {
       steps.add(new Step(Kind.LANDING, place, position, "", elevation, 0));
@@ -232,14 +295,33 @@ final class SortieChange {
     long reachMm =
         left.kind() == Kind.STAY
             ? TypedDistance.mm(left.detail())
-            : ChangeOfPlan.distanceMm(knots, flown.assumptions().timeMarginUs() + ChangeOfPlan.REACTION_US)
-                + Math.max(NM_MM, TypedDistance.mm(edited.options.getOrDefault(Item.WIDTH, "1 NM")) / 2);
+            : ChangeOfPlan.distanceMm(
+                    knots, flown.assumptions().timeMarginUs() + ChangeOfPlan.REACTION_US)
+                + Math.max(
+                    NM_MM, TypedDistance.mm(edited.options.getOrDefault(Item.WIDTH, "1 NM")) / 2);
     Sortie next = buildWithRoomToLand(first);
-    return result(next, ChangeOfPlan.turningCircle(from, reachMm, knots), hasLevel ? level : "", directionOf(next, first), place, 0);
+    return result(
+        next,
+        ChangeOfPlan.turningCircle(from, reachMm, knots),
+        hasLevel ? level : "",
+        directionOf(next, first),
+        place,
+        null);
   }
 
-  private Result result(Sortie next, @Nullable Circle turnsFrom, String level, int climbs, String place, long untilUs) {
-    return new Result(flown, next, edited.toRoute(), turnsFrom, new Instruction(request.change(), laterUs(), level, climbs, place, untilUs, false));
+  private Result result(
+      Sortie next,
+      @Nullable Circle turnsFrom,
+      String level,
+      int climbs,
+      String place,
+      @Nullable Resumption resumes) {
+    return new Result(
+        flown,
+        next,
+        edited.toRoute(),
+        turnsFrom,
+        new Instruction(request.change(), laterUs(), level, climbs, place, 0, false, resumes));
   }
 
   private long laterUs() {
@@ -249,7 +331,11 @@ final class SortieChange {
   /** Builds the sortie, with a hold before its next landing if the descent needs more time. */
   private Sortie buildWithRoomToLand(int firstNewLeg) {
     Sortie built = edited.build(bands, terms);
-    int landing = IntStream.range(firstNewLeg + 1, steps.size()).filter(i -> steps.get(i).kind() == Kind.LANDING).findFirst().orElse(-1);
+    int landing =
+        IntStream.range(firstNewLeg + 1, steps.size())
+            .filter(i -> steps.get(i).kind() == Kind.LANDING)
+            .findFirst()
+            .orElse(-1);
     long missingUs = landing < 0 ? 0 : built.missingUs(firstNewLeg, landing);
     if (missingUs == 0) {
       return built;
@@ -258,7 +344,9 @@ final class SortieChange {
     if (last.kind() == Kind.STAY) {
       steps.set(landing - 1, last.lasting(last.durationUs() + missingUs));
     } else {
-      steps.add(landing, new Step(Kind.STAY, last.place(), last.position(), last.level(), HOLD_RADIUS, missingUs));
+      steps.add(
+          landing,
+          new Step(Kind.STAY, last.place(), last.position(), last.level(), HOLD_RADIUS, missingUs));
     }
     return edited.build(bands, terms);
   }
@@ -276,10 +364,21 @@ final class SortieChange {
       steps.add(index, step.lasting(flownUs));
     } else {
       Position from = index == 0 ? flown.origin() : steps.get(index - 1).position();
-      double fraction = (double) Math.min(flownUs, step.durationUs() - SECOND_US) / (double) step.durationUs();
+      double fraction =
+          (double) Math.min(flownUs, step.durationUs() - SECOND_US) / (double) step.durationUs();
       Position reached =
-          from.toward(from.initialBearingMillidegrees(step.position()), Math.round(fraction * (double) from.distanceMm(step.position())));
-      steps.add(index, new Step(Kind.TRANSIT, TypedPosition.write(reached), reached, step.level(), step.detail(), flownUs));
+          from.toward(
+              from.initialBearingMillidegrees(step.position()),
+              Math.round(fraction * (double) from.distanceMm(step.position())));
+      steps.add(
+          index,
+          new Step(
+              Kind.TRANSIT,
+              TypedPosition.write(reached),
+              reached,
+              step.level(),
+              step.detail(),
+              flownUs));
     }
     return index + 1;
   }
@@ -296,11 +395,15 @@ final class SortieChange {
   private String requiredLevel() {
     Map<Item, String> options = new EnumMap<>(Item.class);
     String typed = Objects.requireNonNullElse(request.level(), "");
-    Map<Item, String> items = typed.matches("(?s).*[\\[\\]\\n].*") ? Map.of() : SortieText.parseItems(typed, options);
+    Map<Item, String> items =
+        typed.matches("(?s).*[\\[\\]\\n].*") ? Map.of() : SortieText.parseItems(typed, options);
     String level = items.get(Item.LEVEL);
     if (level == null || items.size() > 1 || !options.isEmpty()) {
       throw new BadInput("change.level");
     }
+    // An error that is found here is not attributed to a point of the route.
+    List<String> limits = SortieText.limitsOf(level);
+    var _ = limits.stream().map(each -> bands.input().height(each)).toList();
     return level;
   }
 
@@ -322,16 +425,9 @@ final class SortieChange {
   /** Returns the last of the stays that follow each other at one place, or the given leg. */
   private int endOfStay(int leg) {
     int last = leg;
-    while (steps.get(last).kind() == Kind.STAY && last + 1 < steps.size() && steps.get(last + 1).kind() == Kind.STAY) {
-      last++;
-    }
-    return last;
-  }
-
-  /** An earlier change may have divided a stay, but one level applies to the whole of it. */
-  private int lastOfSameKind(int step) {
-    int last = step;
-    while (last < endOfStay(step) && steps.get(last + 1).level().equals(steps.get(step).level())) {
+    while (steps.get(last).kind() == Kind.STAY
+        && last + 1 < steps.size()
+        && steps.get(last + 1).kind() == Kind.STAY) {
       last++;
     }
     return last;
@@ -343,10 +439,14 @@ final class SortieChange {
         .boxed();
   }
 
-  /** Returns the stay or stop in which the plan has the aircraft, or else one that it has just left. */
+  /**
+   * Returns the stay or stop in which the plan has the aircraft, or else one that it has just left.
+   */
   private Optional<Integer> findStay(long recentUs) {
     return stays()
-        .filter(i -> flown.legs().get(i).startUs() <= nowUs && nowUs < flown.legs().get(i).endUs() + recentUs)
+        .filter(i ->
+            flown.legs().get(i).startUs() <= nowUs
+                && nowUs < flown.legs().get(i).endUs() + recentUs)
         .reduce((_, later) -> later);
   }
 }

@@ -1,23 +1,23 @@
 package hotline.node.service.notice;
 
-import java.util.ArrayList;
-import hotline.airspace.typed.BandReader;
-import hotline.api.view.EnteredSortie;
-import java.util.HashMap;
-import hotline.airspace.typed.InputReader;
-import java.util.List;
-import java.util.Map;
-import hotline.node.base.Micros;
-import hotline.api.request.NoticeRequest;
-import java.util.Objects;
 import hotline.airspace.Position;
-import hotline.text.Sentence;
-import hotline.flight.Sortie;
+import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.InputReader;
 import hotline.api.input.SortieText;
-import hotline.line.terms.Terms;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Kind;
+import hotline.flight.Sortie;
+import hotline.line.terms.Terms;
+import hotline.node.base.Micros;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /**
  * The legs of a sortie in a form that can be edited, and read again as if an officer had entered
@@ -32,9 +32,12 @@ final class SortieSteps {
    * @param detail the speed of a transit, the radius of a stay, or an elevation
    * @param durationUs the duration of a stay or a stop. That of a transit follows from its speed
    */
-  record Step(Kind kind, String place, Position position, String level, String detail, long durationUs) {
+  record Step(
+      Kind kind, String place, Position position, String level, String detail, long durationUs) {
     Step at(String nextLevel) {
-      return kind == Kind.TRANSIT || kind == Kind.STAY ? new Step(kind, place, position, nextLevel, detail, durationUs) : this;
+      return kind == Kind.TRANSIT || kind == Kind.STAY
+          ? new Step(kind, place, position, nextLevel, detail, durationUs)
+          : this;
     }
 
     Step lasting(long us) {
@@ -48,18 +51,28 @@ final class SortieSteps {
   private final long startUs;
 
   SortieSteps(Sortie sortie, InputReader input) {
-    EnteredSortie entered = Objects.requireNonNull(SortieViews.describe(sortie, Sentence.EMPTY, input).sortie());
+    EnteredSortie entered =
+        Objects.requireNonNull(SortieViews.describe(sortie, Sentence.EMPTY, input).sortie());
     for (int i = 0; i < sortie.legs().size(); i++) {
       Sortie.Leg leg = sortie.legs().get(i);
       EnteredSortie.Leg text = entered.legs().get(i);
-      steps.add(new Step(text.kind(), text.place(), leg.place(), text.level(), text.detail(), leg.endUs() - leg.startUs()));
+      steps.add(
+          new Step(
+              text.kind(),
+              text.place(),
+              leg.place(),
+              text.level(),
+              text.detail(),
+              leg.endUs() - leg.startUs()));
     }
     options = new HashMap<>(SortieReader.textOf(sortie, input).options());
     origin = entered.origin();
     startUs = sortie.startUs();
   }
 
-  /** Returns the request that declares these legs. Steps at one place share an entry if they can. */
+  /**
+   * Returns the request that declares these legs. Steps at one place share an entry if they can.
+   */
   NoticeRequest.Route toRoute() {
     List<Row> rows = new ArrayList<>(List.of(new Row(origin, Map.of())));
     Step previous = null;
@@ -77,14 +90,24 @@ final class SortieSteps {
           switch (step.kind) {
             case TAKE_OFF -> row.with(Item.TAKE_OFF, step.detail);
             case TRANSIT -> row.with(Item.LEVEL, step.level).with(Item.SPEED, step.detail);
-            case STAY -> row.with(Item.LEVEL, step.level).with(Item.STAY, format(step.durationUs)).with(Item.RADIUS, step.detail);
+            case STAY ->
+                row.with(Item.LEVEL, step.level)
+                    .with(Item.STAY, format(step.durationUs))
+                    .with(Item.RADIUS, step.detail);
             case LANDING ->
-                (step.durationUs == 0 ? row : row.with(Item.STAY, format(step.durationUs))).with(Item.LAND, step.detail);
+                (step.durationUs == 0 ? row : row.with(Item.STAY, format(step.durationUs)))
+                    .with(Item.LAND, step.detail);
           });
       previous = step;
     }
     return new NoticeRequest.Route(
-        List.of(new SortieText(rows, options).write()), null, null, null, Micros.toInstant(startUs).toString(), null, null);
+        List.of(new SortieText(rows, options).write()),
+        null,
+        null,
+        null,
+        Micros.toInstant(startUs).toString(),
+        null,
+        null);
   }
 
   static String format(long us) {
@@ -92,8 +115,11 @@ final class SortieSteps {
     return seconds % 60 == 0 ? seconds / 60 + " min" : seconds + " s";
   }
 
-  /** Builds the sortie, whose legs correspond to the steps. Invalid steps throw {@link BadInput}. */
+  /**
+   * Builds the sortie, whose legs correspond to the steps. Invalid steps throw {@link BadInput}.
+   */
   Sortie build(BandReader bands, Terms terms) {
-    return Objects.requireNonNull(SortieReader.read(toRoute(), true, bands, terms).route().sortie());
+    return Objects.requireNonNull(
+        SortieReader.read(toRoute(), true, bands, terms).route().sortie());
   }
 }

@@ -1,6 +1,5 @@
 package hotline.node.service.notice;
 
-import hotline.node.own.FlightChangeStore;
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.view.EnteredFlight;
@@ -18,6 +17,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
+import hotline.node.own.FlightChangeStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.TakeOffStore.AcceptedTakeOff;
 import hotline.node.service.common.SigningContext;
@@ -68,8 +68,7 @@ public final class TakeOffList implements TakeOffApi {
   /** The flights that are being amended, and whose activation has yet to be signed. */
   private final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
 
-  
-public TakeOffList(
+  public TakeOffList(
       SigningContext context,
       ChangeCounter changes,
       PrivateStore store,
@@ -84,7 +83,7 @@ public TakeOffList(
 
   /** Shows an answer on every screen, in place of any earlier one for the flight. */
   public void show(NoticeRef flight, TakeOffAnswer answer) {
-show(flight, answer, TakeOffStage.CHECKED);
+    show(flight, answer, TakeOffStage.CHECKED);
   }
 
   private void show(NoticeRef flight, TakeOffAnswer answer, TakeOffStage stage) {
@@ -93,7 +92,9 @@ show(flight, answer, TakeOffStage.CHECKED);
     changes.increment();
   }
 
-  /** Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound. */
+  /**
+   * Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound.
+   */
   public void showUnexpected(NoticeRef flight, TakeOffAnswer answer) {
     show(flight, answer, TakeOffStage.NOT_ACTIVATED);
   }
@@ -103,7 +104,9 @@ show(flight, answer, TakeOffStage.CHECKED);
     show(flight, answer, TakeOffStage.CHANGE_CHECKED);
   }
 
-  /** Returns whether a flight can be checked for its first take-off, and is not known to have left. */
+  /**
+   * Returns whether a flight can be checked for its first take-off, and is not known to have left.
+   */
   public boolean mayBeOnFirstGround(Notice flight) {
     return context.terms().flatMap(terms -> departureOf(flight, terms)).isPresent()
         && notices.takeOffTimes().find(flight).isEmpty()
@@ -133,9 +136,11 @@ show(flight, answer, TakeOffStage.CHECKED);
   }
 
   public Optional<TakeOffAnswer> recentAnswer(NoticeRef flight) {
-    return recent(flight).map(Shown::answer); }
+    return recent(flight).map(Shown::answer);
+  }
 
-private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(answers.get(flight)).filter(each -> isRecent(each.answer));
+  private Optional<Shown> recent(NoticeRef flight) {
+    return Optional.ofNullable(answers.get(flight)).filter(each -> isRecent(each.answer));
   }
 
   private boolean isRecent(TakeOffAnswer answer) {
@@ -215,7 +220,9 @@ private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(an
 
   /** Excludes most flights without reading their volumes. */
   private boolean mayBeListed(Notice flight, long nowUs) {
-    return answers.containsKey(flight.versionRef()) || store.flightChanges().of(flight.entity()).version() > flight.version() || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
+    return answers.containsKey(flight.versionRef())
+        || store.flightChanges().of(flight.entity()).version() > flight.version()
+        || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
             && ((flight.state() == NoticeState.ACCEPTED && flight.startUs() <= nowUs)
                 || store.takeOffs().find(flight.entity()).isPresent()));
   }
@@ -243,17 +250,28 @@ private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(an
             each -> !activating.contains(each.entity()) || answers.containsKey(each.versionRef()))
         .flatMap(flight ->
             describeChange(flight)
-                .or(() -> departureOf(flight, terms).map(each -> toView(flight, each, flown.contains(flight.entity().hex()), terms)))
+                .or(() ->
+                    departureOf(flight, terms)
+                        .map(each ->
+                            toView(flight, each, flown.contains(flight.entity().hex()), terms)))
                 .stream())
         .toList();
   }
 
-  /** Returns the entry of a change in flight that has just been checked, or that is not recorded. */
+  /**
+   * Returns the entry of a change in flight that has just been checked, or that is not recorded.
+   */
   private Optional<TakeOff> describeChange(Notice flight) {
     FlightChangeStore.Changes made = store.flightChanges().of(flight.entity());
     boolean isOverdue =
-        made.version() > flight.version() && Math.abs(Micros.fromInstant(context.clock().instant()) - made.madeUs()) > RECORDING_MAX_US;
-    TakeOffAnswer answer = recent(flight.versionRef()).filter(it -> it.stage == TakeOffStage.CHANGE_CHECKED).map(Shown::answer).orElse(null);
+        made.version() > flight.version()
+            && Math.abs(Micros.fromInstant(context.clock().instant()) - made.madeUs())
+                > RECORDING_MAX_US;
+    TakeOffAnswer answer =
+        recent(flight.versionRef())
+            .filter(it -> it.stage == TakeOffStage.CHANGE_CHECKED)
+            .map(Shown::answer)
+            .orElse(null);
     return answer == null && !isOverdue
         ? Optional.empty()
         : Optional.of(
@@ -267,7 +285,7 @@ private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(an
                 answer));
   }
 
-/** Returns the ids of the flights whose aircraft a track has shown in the air. */
+  /** Returns the ids of the flights whose aircraft a track has shown in the air. */
   private Set<String> findFlown() {
     return traffic.get().flights().strips().all().stream()
         .map(Strips.Followed::strip)
@@ -285,7 +303,7 @@ private Optional<Shown> recent(NoticeRef flight) { return Optional.ofNullable(an
     Shown shown = stage == TakeOffStage.DUE ? null : recent(flight.versionRef()).orElse(null);
     TakeOffAnswer answer = shown == null ? null : shown.answer;
     stage = shown == null ? stage : shown.stage;
-return stage == null
+    return stage == null
         ? null
         : new TakeOff(
             flight.entity().hex(),

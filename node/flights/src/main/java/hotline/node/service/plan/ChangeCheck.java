@@ -1,26 +1,26 @@
 package hotline.node.service.plan;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import hotline.planner.Displacement;
+import hotline.airspace.TimeInterval;
+import hotline.api.RefusedException;
 import hotline.flight.FlightAirspace;
-import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import hotline.line.notice.Notice;
-import hotline.api.RefusedException;
-import hotline.text.Sentence;
-import hotline.line.terms.Terms;
-import hotline.airspace.TimeInterval;
-import hotline.flight.Timing;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
+import hotline.flight.Timing;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.notice.InFlightAmendments.Option;
+import hotline.planner.Displacement;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Checks the options of one change in flight. Only what the flight does not meet already, at about
@@ -35,7 +35,11 @@ final class ChangeCheck {
    *
    * @param gaps the reasons why more could be in its way
    */
-  record Result(List<Contact> obstacles, List<Finding> remaining, List<Sentence> gaps, boolean blocksConflict) {
+  record Result(
+      List<Contact> obstacles,
+      List<Finding> remaining,
+      List<Sentence> gaps,
+      boolean blocksConflict) {
     boolean isFree() {
       return obstacles.isEmpty() && gaps.isEmpty();
     }
@@ -64,7 +68,15 @@ final class ChangeCheck {
       try {
         node.newSurvey(false)
             .addFlightRetryingOnRateLimit(
-                new MovableFlight(flownOn(option), flight.notice(), Displacement.NONE, FlightLocks.BOTH, flight.entered(), false, flight.readAtUs(), false));
+                new MovableFlight(
+                    flownOn(option),
+                    flight.notice(),
+                    Displacement.NONE,
+                    FlightLocks.BOTH,
+                    flight.entered(),
+                    false,
+                    flight.readAtUs(),
+                    false));
       } catch (RefusedException e) {
         failures.add(e.reply().sentence());
       }
@@ -82,9 +94,14 @@ final class ChangeCheck {
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
     // A late aircraft does not really meet what it meets at its declared time.
     List<Contact> before =
-        traffic.compare(present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing())).contactsAfter(0).toList();
+        traffic
+            .compare(
+                present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()))
+            .contactsAfter(0)
+            .toList();
     KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
-    Map<Boolean, List<Contact>> byNovelty = after.contactsAfter(0).collect(Collectors.partitioningBy(each -> isNew(each, before)));
+    Map<Boolean, List<Contact>> byNovelty =
+        after.contactsAfter(0).collect(Collectors.partitioningBy(each -> isNew(each, before)));
     List<Finding> unknown = after.unknownAfter(0).toList();
     if (!unknown.isEmpty() && option.airspace().isBroad()) {
       unknown = traffic.compare(declared, 0, unknown::contains).findingsAfter(0);
@@ -95,8 +112,11 @@ final class ChangeCheck {
     boolean blocksConflict =
         option.amends()
             && option.airspace().isBroad()
-            && !traffic.compare(flight.flown(), 0, Finding::isDeclaredConflict).findingsAfter(0)
-                .containsAll(traffic.compare(declared, 0, Finding::isDeclaredConflict).findingsAfter(0));
+            && !traffic
+                .compare(flight.flown(), 0, Finding::isDeclaredConflict)
+                .findingsAfter(0)
+                .containsAll(
+                    traffic.compare(declared, 0, Finding::isDeclaredConflict).findingsAfter(0));
     return new Result(
         byNovelty.getOrDefault(true, List.of()),
         byNovelty.getOrDefault(false, List.of()).stream().map(Contact::finding).distinct().toList(),
@@ -122,15 +142,28 @@ final class ChangeCheck {
     Map<KnownTraffic.Source, Long> firstUs = new LinkedHashMap<>();
     obstacles.stream()
         .sorted(Comparator.comparingLong(each -> each.times().startUs()))
-        .forEachOrdered(each -> firstUs.putIfAbsent(each.finding().source(), Math.max(each.times().startUs(), flight.readAtUs())));
+        .forEachOrdered(each ->
+            firstUs.putIfAbsent(
+                each.finding().source(), Math.max(each.times().startUs(), flight.readAtUs())));
     return firstUs.entrySet().stream()
-        .map(it -> Sentence.of("change.why", node.traffic().nameOf(it.getKey()), TakeOffAnswers.minuteOf(it.getValue())))
+        .map(it ->
+            Sentence.of(
+                "change.why",
+                node.traffic().nameOf(it.getKey()),
+                TakeOffAnswers.minuteOf(it.getValue())))
         .toList();
   }
 
   /** Says that an option changes the flight alone, if it is meant to meet another. */
   Sentence describeSeparation() {
     return MoveCautions.describeSeparation(
-        flight.ref(), node.traffic().around(flight.flown(), terms).compare(flight.flown(), 0, it -> it.kind() == Kind.INTENDED).findingsAfter(0).stream(), node);
+        flight.ref(),
+        node
+            .traffic()
+            .around(flight.flown(), terms)
+            .compare(flight.flown(), 0, it -> it.kind() == Kind.INTENDED)
+            .findingsAfter(0)
+            .stream(),
+        node);
   }
 }

@@ -1,38 +1,38 @@
 package hotline.node.service.plan;
 
-import hotline.node.service.notice.AmendmentTurns;
-import java.util.ArrayList;
-import hotline.text.BadInput;
-import hotline.node.base.BoundedMap;
-import hotline.node.service.guidance.ChangePhrases;
-import java.util.Collections;
-import hotline.node.service.notice.DeclaredExtents;
-import hotline.api.request.FlightChange;
-import hotline.node.service.notice.InFlightAmendments;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import hotline.node.base.Micros;
-import hotline.line.notice.Notice;
-import hotline.api.request.NoticeRequest;
-import hotline.node.service.notice.NoticeService;
-import java.util.Objects;
-import java.util.Optional;
-import hotline.node.service.notice.PlanningService;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
-import hotline.text.Sentence;
-import java.util.Set;
-import java.util.function.Supplier;
-import hotline.api.request.TakeOffChoice;
-import hotline.node.service.notice.TakeOffList;
-import hotline.line.terms.Terms;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.request.FlightChange;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.TakeOffChoice;
+import hotline.line.notice.Notice;
+import hotline.line.terms.Terms;
+import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
+import hotline.node.service.guidance.ChangePhrases;
+import hotline.node.service.notice.AmendmentTurns;
 import hotline.node.service.notice.AmendmentTurns.Turn;
+import hotline.node.service.notice.DeclaredExtents;
+import hotline.node.service.notice.InFlightAmendments;
 import hotline.node.service.notice.InFlightAmendments.Option;
+import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.TakeOffList;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Checks a change of a sortie that is flying, and makes it when an officer accepts an option. The
@@ -63,22 +63,31 @@ public final class ChangeService {
    * @param blindSpots gives the reasons why the record may lack flights at present
    */
   public ChangeService(
-      FlightAdvisor advisor, TakeOffService takeOffs, NoticeService notices, PlanningService planning, TakeOffList list, Supplier<List<Sentence>> blindSpots) {
+      FlightAdvisor advisor,
+      TakeOffService takeOffs,
+      NoticeService notices,
+      PlanningService planning,
+      TakeOffList list,
+      Supplier<List<Sentence>> blindSpots) {
     node = advisor.surveyFactory();
     this.takeOffs = takeOffs;
     this.planning = planning;
-    amendments = new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
+    amendments =
+        new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
     this.list = list;
     this.blindSpots = blindSpots;
   }
 
-  /** Checks a sortie that is about to leave a stay or a stop, and any other flight for its take-off. */
+  /**
+   * Checks a sortie that is about to leave a stay or a stop, and any other flight for its take-off.
+   */
   public Reply check(NoticeRequest.Ready request) {
     var leave = new NoticeRequest.ChangeInFlight(request.entity(), FlightChange.LEAVE);
     try {
       Notice flight = takeOffs.findOwn(request.entity());
       long nowUs = nowUs();
-      if (list.mayBeOnFirstGround(flight) || amendments.optionAt(flight, leave, nowUs, nowUs, node.terms()).instruction() == null) {
+      if (list.mayBeOnFirstGround(flight)
+          || amendments.optionAt(flight, leave, nowUs, nowUs, node.terms()).instruction() == null) {
         return takeOffs.check(request);
       }
     } catch (RefusedException | BadInput _) {
@@ -89,7 +98,8 @@ public final class ChangeService {
 
   /** Checks a change, lists the answer, and returns it in words. */
   public Reply check(NoticeRequest.ChangeInFlight request) {
-    return refusing(() -> TakeOffService.toReply(answer(takeOffs.findOwn(request.entity()), request)));
+    return refusing(
+        () -> TakeOffService.toReply(answer(takeOffs.findOwn(request.entity()), request)));
   }
 
   private static Reply refusing(Supplier<Reply> action) {
@@ -114,18 +124,23 @@ public final class ChangeService {
     Option now = amendments.optionAt(flight, request, nowUs, nowUs, terms);
     var check = new ChangeCheck(node, flight, blindSpots.get());
     ChangeCheck.Result result = check.enquireAndCheck(now);
-    Option later = result.obstacles().isEmpty() ? null : findWait(flight, request, check, nowUs).orElse(null);
+    Option later =
+        result.obstacles().isEmpty() ? null : findWait(flight, request, check, nowUs).orElse(null);
     TakeOffResult outcome =
         result.isFree()
             ? TakeOffResult.NO_KNOWN_CONFLICT
-            : later != null ? TakeOffResult.WAIT : result.obstacles().isEmpty() ? TakeOffResult.NOT_KNOWN : TakeOffResult.NO_MOVE;
+            : later != null
+                ? TakeOffResult.WAIT
+                : result.obstacles().isEmpty() ? TakeOffResult.NOT_KNOWN : TakeOffResult.NO_MOVE;
     List<Sentence> reasons = new ArrayList<>();
     if (now.instruction() != null) {
       reasons.add(Sentence.of("change.checked", ChangePhrases.summarise(now.instruction())));
     }
     reasons.addAll(TakeOffAnswers.firstFew(check.describe(result.obstacles())));
     reasons.addAll(result.gaps());
-    Set<Sentence> cautions = new LinkedHashSet<>(List.of(node.traffic().name("plan.caution.remains", result.remaining().stream())));
+    Set<Sentence> cautions =
+        new LinkedHashSet<>(
+            List.of(node.traffic().name("plan.caution.remains", result.remaining().stream())));
     cautions.addAll(node.dangers().cautionsFor(check.flownOn(now), terms));
     cautions.add(check.describeSeparation());
     List<TakeOffOption> options = new ArrayList<>();
@@ -140,15 +155,27 @@ public final class ChangeService {
     cautions.removeIf(Sentence::isEmpty);
     Sentence headline =
         switch (outcome) {
-          case WAIT -> Sentence.of("take-off.result.wait", TakeOffAnswers.minuteOf(Objects.requireNonNull(later).atUs()));
+          case WAIT ->
+              Sentence.of(
+                  "take-off.result.wait",
+                  TakeOffAnswers.minuteOf(Objects.requireNonNull(later).atUs()));
           case NO_MOVE -> Sentence.of("change.result.conflict");
           case NOT_KNOWN -> Sentence.of("take-off.result.not-known");
           default ->
               !result.remaining().isEmpty()
                   ? Sentence.of("change.result.nothing-new")
-                  : Sentence.of(cautions.isEmpty() ? "take-off.result.clear" : "take-off.result.cautions");
+                  : Sentence.of(
+                      cautions.isEmpty() ? "take-off.result.clear" : "take-off.result.cautions");
         };
-    var answer = new TakeOffAnswer(takeOffs.nextAnswerId(), Micros.toInstant(nowUs), outcome, headline, reasons, List.copyOf(cautions), options);
+    var answer =
+        new TakeOffAnswer(
+            takeOffs.nextAnswerId(),
+            Micros.toInstant(nowUs),
+            outcome,
+            headline,
+            reasons,
+            List.copyOf(cautions),
+            options);
     requestsByAnswer.put(answer.id(), request);
     list.showChange(flight.versionRef(), answer);
     return answer;
@@ -158,7 +185,8 @@ public final class ChangeService {
     return new TakeOffOption(choice, Micros.toInstant(option.atUs()), 0, option.amends(), words);
   }
 
-  private List<Sentence> cautionsFor(Notice flight, Option option, ChangeCheck.Result result, Sentence words) {
+  private List<Sentence> cautionsFor(
+      Notice flight, Option option, ChangeCheck.Result result, Sentence words) {
     List<Sentence> cautions = new ArrayList<>(amendments.cautionsFor(flight, option, node.terms()));
     if (option.amends() && option.airspace().isBroad()) {
       cautions.add(Sentence.of("change.caution.reveals", words));
@@ -166,20 +194,26 @@ public final class ChangeService {
     if (result.blocksConflict()) {
       cautions.add(Sentence.of("take-off.caution.blocks", words));
     }
-    if (option.amends() && DeclaredExtents.isRefusedBySuspension(node.context(), flight, option.airspace().declared(), node.terms())) {
+    if (option.amends()
+        && DeclaredExtents.isRefusedBySuspension(
+            node.context(), flight, option.airspace().declared(), node.terms())) {
       cautions.add(Sentence.of("change.caution.suspended"));
     }
     return cautions;
   }
 
   /** Returns the change at the first whole minute at which it is free. A diversion never waits. */
-  private Optional<Option> findWait(Notice flight, NoticeRequest.ChangeInFlight request, ChangeCheck check, long nowUs) {
-    if (!Set.of(FlightChange.LEVEL, FlightChange.LEAVE, FlightChange.RETURN).contains(request.change())) {
+  private Optional<Option> findWait(
+      Notice flight, NoticeRequest.ChangeInFlight request, ChangeCheck check, long nowUs) {
+    if (!Set.of(FlightChange.LEVEL, FlightChange.LEAVE, FlightChange.RETURN)
+        .contains(request.change())) {
       return Optional.empty();
     }
     long firstUs = MINUTE_US * Math.ceilDiv(nowUs + MINUTE_US, MINUTE_US);
     int enquiries = 0;
-    for (long atUs = firstUs; atUs <= nowUs + WAIT_MINUTES_MAX * MINUTE_US && enquiries < ENQUIRIES_MAX; atUs += MINUTE_US) {
+    for (long atUs = firstUs;
+        atUs <= nowUs + WAIT_MINUTES_MAX * MINUTE_US && enquiries < ENQUIRIES_MAX;
+        atUs += MINUTE_US) {
       Option option;
       try {
         option = amendments.optionAt(flight, request, nowUs, atUs, node.terms());
@@ -202,15 +236,23 @@ public final class ChangeService {
   /** Accepts an option of a change, or else of a take-off. */
   public Reply accept(NoticeRequest.AcceptTakeOff request) {
     return refusing(() -> {
-      TakeOffAnswer shown = list.recentAnswer(takeOffs.findOwn(request.entity()).versionRef()).orElse(null);
+      TakeOffAnswer shown =
+          list.recentAnswer(takeOffs.findOwn(request.entity()).versionRef()).orElse(null);
       NoticeRequest.ChangeInFlight change = shown == null ? null : requestsByAnswer.get(shown.id());
       return shown == null || change == null
           ? takeOffs.accept(request)
-          : planning.turns().moveNotice(request.entity(), null, (flight, turn) -> accept(flight, change, request, turn));
+          : planning
+              .turns()
+              .moveNotice(
+                  request.entity(), null, (flight, turn) -> accept(flight, change, request, turn));
     });
   }
 
-  private Reply accept(Notice flight, NoticeRequest.ChangeInFlight change, NoticeRequest.AcceptTakeOff request, Turn turn) {
+  private Reply accept(
+      Notice flight,
+      NoticeRequest.ChangeInFlight change,
+      NoticeRequest.AcceptTakeOff request,
+      Turn turn) {
     TakeOffAnswer shown = takeOffs.shownAnswer(flight, request);
     TakeOffOption chosen = TakeOffService.chosenOption(shown, request);
     Terms terms = node.terms();
@@ -224,7 +266,9 @@ public final class ChangeService {
         || (option.amends() && !chosen.amends() && option.airspace().isBroad())
         || (wasShownFree
             && !(check.enquireAndCheck(option).isFree()
-                && shown.cautions().containsAll(node.dangers().cautionsFor(check.flownOn(option), terms))))) {
+                && shown
+                    .cautions()
+                    .containsAll(node.dangers().cautionsFor(check.flownOn(option), terms))))) {
       var _ = answer(flight, change);
       return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
     }

@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.line.commitment.ExactVolume;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -8,6 +7,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews;
 import hotline.flight.FlightAirspace;
 import hotline.line.base.NoticeRef;
+import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
@@ -110,14 +110,23 @@ final class ShiftService {
       boolean planned) {
     long nowUs = Micros.fromInstant(surveyFactory.context().clock().instant());
     FlightAirspace moved =
-        (displacement.us() == 0 ? flight.afterLevelChange(displacement, nowUs) : flight.after(displacement))
-            .orElseThrow(() -> new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
+        (displacement.us() == 0
+                ? flight.afterLevelChange(displacement, nowUs)
+                : flight.after(displacement))
+            .orElseThrow(() ->
+                new RefusedException(
+                    RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.of("notice.shift-impossible")));
     List<ExactVolume> way =
-        displacement.us() == 0 || moved.hasLostRoute() ? List.of() : surveyFactory.flown().additionsTo(notice, moved.flown(), terms);
+        displacement.us() == 0 || moved.hasLostRoute()
+            ? List.of()
+            : surveyFactory.flown().additionsTo(notice, moved.flown(), terms);
     if (!way.isEmpty()) {
-      moved = flight.airspace().changedInFlight(moved.flown().followedBy(way), terms.separation().datumMarginFt());
+      moved =
+          flight
+              .airspace()
+              .changedInFlight(moved.flown().followedBy(way), terms.separation().datumMarginFt());
     }
-return planningService.declareMovedNotice(
+    return planningService.declareMovedNotice(
         notice, request, moved, terms, planned, planned ? statements::enqueue : statements::submit);
   }
 

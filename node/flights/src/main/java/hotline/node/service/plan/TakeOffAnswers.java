@@ -61,9 +61,11 @@ final class TakeOffAnswers {
     lastId = new AtomicLong(context.clock().millis());
   }
 
-  long nextId() { return lastId.incrementAndGet(); }
+  long nextId() {
+    return lastId.incrementAndGet();
+  }
 
-/** Returns what is known to be in the way while the other parties are being asked. */
+  /** Returns what is known to be in the way while the other parties are being asked. */
   TakeOffAnswer preliminary(TakeOffSurvey survey) {
     return new TakeOffAnswer(
         nextId(),
@@ -202,9 +204,12 @@ final class TakeOffAnswers {
 
   /** Returns the end of a wait, which is a whole minute, as it is passed to the pilot. */
   private static TitleNames.Identifier minuteOf(Option wait) {
-    return minuteOf(wait.takeOffUs()); }
+    return minuteOf(wait.takeOffUs());
+  }
 
-static TitleNames.Identifier minuteOf(long us) { return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(us))); }
+  static TitleNames.Identifier minuteOf(long us) {
+    return new TitleNames.Identifier(MINUTE_FORMAT.format(Micros.toInstant(us)));
+  }
 
   /** Returns the level as it would be entered, or the change if the flight has several levels. */
   private Object levelOf(Notice flight, Option option) {

@@ -96,7 +96,10 @@ public final class TakeOffService implements Closeable {
     return Reply.ok(
         Sentence.join(
             " ",
-            Stream.of(List.of(Sentence.of("take-off.headline", answer.headline())), answer.reasons(), answer.cautions())
+            Stream.of(
+                    List.of(Sentence.of("take-off.headline", answer.headline())),
+                    answer.reasons(),
+                    answer.cautions())
                 .flatMap(List::stream)
                 .toList()));
   }
@@ -113,10 +116,13 @@ public final class TakeOffService implements Closeable {
   }
 
   static TakeOffOption chosenOption(TakeOffAnswer shown, NoticeRequest.AcceptTakeOff request) {
-    return shown.options().stream().filter(each -> each.choice() == request.choice()).findFirst().orElseThrow(TakeOffService::notOffered);
+    return shown.options().stream()
+        .filter(each -> each.choice() == request.choice())
+        .findFirst()
+        .orElseThrow(TakeOffService::notOffered);
   }
 
-Notice findOwn(String idOrReference) {
+  Notice findOwn(String idOrReference) {
     Notice flight =
         notices
             .findLiveNotice(idOrReference)
@@ -280,8 +286,8 @@ Notice findOwn(String idOrReference) {
   private Reply accept(
       Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn, List<NoticeRef> amended) {
     TakeOffAnswer shown = shownAnswer(flight, request);
-TakeOffOption chosen = chosenOption(shown, request);
-TakeOffSurvey survey = surveyOf(flight);
+    TakeOffOption chosen = chosenOption(shown, request);
+    TakeOffSurvey survey = surveyOf(flight);
     survey.enquire();
     TakeOffCheck check = survey.newCheck();
     Departure.Option option = confirm(shown, chosen, survey, check).orElse(null);

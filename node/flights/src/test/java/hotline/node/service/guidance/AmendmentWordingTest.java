@@ -26,7 +26,9 @@ class AmendmentWordingTest {
       int oldLow, int oldHigh, int low, int high, boolean isAirborne, String verb) {
     assertThat(
             AmendmentWording.describe(
-                    area(low, high, 0, 60), List.of(area(oldLow, oldHigh, 0, 60)), isAirborne ? Instant.EPOCH : null)
+                    area(low, high, 0, 60),
+                    List.of(area(oldLow, oldHigh, 0, 60)),
+                    isAirborne ? Instant.EPOCH : null)
                 .written()
                 .toString())
         .startsWith(verb);
@@ -44,7 +46,8 @@ class AmendmentWordingTest {
   @Test
   void plannedMoveIsSpelledOutWithoutUrgency() {
     assertThat(
-            AmendmentWording.describe(area(210, 210, 0, 60), List.of(area(200, 200, 0, 60)), Instant.EPOCH)
+            AmendmentWording.describe(
+                    area(210, 210, 0, 60), List.of(area(200, 200, 0, 60)), Instant.EPOCH)
                 .spoken())
         .hasToString("climb and maintain flight level 210");
     assertThat(AmendmentWording.speak("GND", "5000 ft AMSL"))
@@ -60,6 +63,8 @@ class AmendmentWordingTest {
         Instant.ofEpochSecond(60 * startMinute),
         Instant.ofEpochSecond(60 * endMinute),
         false,
-        "area", List.of(), "");
+        "area",
+        List.of(),
+        "");
   }
 }

@@ -65,52 +65,6 @@ public record ServiceContext(
     RecordView view,
     PointStore pointStore)
     implements SigningContext, MessageContext {
-  /** Creates a context whose list of points is empty until a service loads it. */
-  public ServiceContext(
-      NodeConfig config,
-      Genesis genesis,
-      InstantSource clock,
-      Threads threads,
-      LocalRecord record,
-      Keyring keyring,
-      StatementService statements,
-      UrgentLane urgent,
-      MessageLedger ledger,
-      Outbox outbox,
-      OutboxSender sender,
-      Confirmations confirmations,
-      Warnings warnings,
-      ChangeCounter changes,
-      Optional<Host> host,
-      Optional<Follower> follower,
-      OfflineTransferStore stick,
-      EarthSurface surface,
-      KeepOutObstacles keepOuts,
-      RecordView view) {
-    this(
-        config,
-        genesis,
-        clock,
-        threads,
-        record,
-        keyring,
-        statements,
-        urgent,
-        ledger,
-        outbox,
-        sender,
-        confirmations,
-        warnings,
-        changes,
-        host,
-        follower,
-        stick,
-        surface,
-        keepOuts,
-        view,
-        new PointStore(config.data()));
-  }
-
   @Override
   public PointList ownPoints() {
     return pointStore.current();

@@ -48,7 +48,7 @@ public interface ViewContext {
   /** Returns the keep-outs that obstruct now. A replay has none. */
   KeepOutObstacles keepOuts();
 
-  /** Returns the party's own points. The list is empty while the record is closed. */
+  /** Returns the party's own points. */
   PointList ownPoints();
 
   /** Returns the record as it is now or, in a replay, as it was at a past instant. */
