@@ -1,5 +1,8 @@
 package hotline.cli.features;
 
+import java.time.temporal.ChronoUnit;
+import java.time.Duration;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
@@ -70,6 +73,37 @@ class SortieWithOlderReleaseTest {
       assertThat(current.run("south", "notice show " + moved).get("volumes")).isEqualTo(volumes);
       assertThat(page(current, "/notices/" + moved)).contains("The legs of this sortie are lost");
       assertThat(page(current, "/notices/" + kept)).contains("40 min").doesNotContain("are lost");
+    }
+  }
+
+  @Test
+  void previousReleaseSeesAClimbInFlightAndKeepsItAfterGoingBack() throws Exception {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    Instant takeOff = now.minus(Duration.ofMinutes(30));
+    try (ReleaseBuild release = ReleaseBuild.obtain(Released.V0_9_0);
+        LineSite older = new LineSite(release, line);
+        LineSite current = new LineSite(new Build.Current(InstantSource.system()), line)) {
+      current.foundEastSouthLine("--rules 4");
+      older.start("east");
+      current.start("south");
+      current.agreeOnTerms("--set rules=4 --category transit");
+      current.openLine();
+      older.run("east", "notice declare --category transit --at '46.85 N 9.53 E' --radius 2NM --floor FL240 --ceiling FL250 --start %s --end %s".formatted(now, now.plus(Duration.ofHours(1))));
+      String flight = declare(current, "HAWK1", "--start " + takeOff);
+      current.run("south", "notice activate " + flight);
+      current.run("south", "notice took-off " + flight + " " + takeOff);
+
+      assertThat(current.attempt("south", "notice change " + flight + " level --level FL280-290 --later-legs").code()).isEqualTo(1);
+      current.run("south", "notice take-off " + flight + " now");
+
+      older.await("east", "conflict list", all -> all.findValuesAsString("certainty").equals(List.of("EXACT")));
+      JsonNode volumes = current.run("south", "notice show " + flight).get("volumes");
+      current.stop("south");
+      older.start("south");
+      assertThat(older.run("south", "notice show " + flight).get("volumes")).isEqualTo(volumes);
+      older.stop("south");
+      current.start("south");
+      assertThat(current.run("south", "notice change " + flight + " stay --minutes 5").toString()).contains("hold at");
     }
   }
 

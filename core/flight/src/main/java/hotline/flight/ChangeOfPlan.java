@@ -155,7 +155,7 @@ public record ChangeOfPlan(
     long feetPerMinute =
         next.sortie() == null
             ? LevelChange.FEET_PER_MINUTE
-            : next.sortie().assumptions().slowestFeetPerMinute();
+            : Math.min(next.sortie().rates().climbFeetPerMinute(), next.sortie().rates().descentFeetPerMinute());
     var climb =
         new Climb(
             heights,
@@ -229,7 +229,7 @@ public record ChangeOfPlan(
       long beyondFeet =
           Math.max(target.floorFeet() - all.floorFeet(), all.ceilingFeet() - target.ceilingFeet());
       // Converting a height makes it uncertain, which can hide a real difference.
-      feet = from.datum() == to.datum() ? beyondFeet : from.feetTo(to, datumMarginFeet);
+      feet = from.datum() == to.datum() ? beyondFeet : Math.max(from.feetUpTo(to, datumMarginFeet), to.feetUpTo(from, datumMarginFeet));
     }
 
     /** Returns when the aircraft is at its new level at the latest. */

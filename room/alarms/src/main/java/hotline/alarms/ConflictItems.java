@@ -85,7 +85,7 @@ final class ConflictItems {
   }
 
   /** Returns whether this party, rather than the other one, has to take the next step. */
-  private static boolean isForThisParty(Conflict conflict) {
+  static boolean isForThisParty(Conflict conflict) {
     if (conflict.awaitsOurAgreement() || conflict.arranged()) {
       return conflict.awaitsOurAgreement();
     }

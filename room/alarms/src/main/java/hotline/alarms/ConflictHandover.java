@@ -1,0 +1,76 @@
+package hotline.alarms;
+
+import hotline.api.view.Certainty;
+import hotline.alarms.AcknowledgedItems.Entry;
+import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews.Conflict;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries the acknowledgement of a conflict across an amendment of the other party's flight. That
+ * party then has to move, so a conflict that is no worse tells this room nothing new.
+ *
+ * <p>This class is not thread-safe.
+ */
+final class ConflictHandover {
+  /** How long the nodes may take to compare the flights again. A longer doubt sounds. */
+  private static final Duration GAP_MAX = Duration.ofSeconds(15);
+
+  /** How much a conflict may grow at either end, because volumes are cut anew. */
+  private static final Duration GROWTH_MAX = Duration.ofMinutes(1);
+
+  private record Ended(Conflict conflict, String urgency, Entry entry, long atNs) {}
+
+  private final Map<List<String>, Ended> endedByPair = new HashMap<>();
+
+  void onEnded(TodoItem item, Entry entry, long nowNs) {
+    endedByPair.values().removeIf(each -> nowNs - each.atNs > GAP_MAX.toNanos());
+    if (item.subject() instanceof Conflict conflict && conflict.certainty() == Certainty.EXACT) {
+      endedByPair.put(pairOf(conflict), new Ended(conflict, urgencyOf(item, conflict), entry, nowNs));
+    }
+  }
+
+  /** Returns whether an item stands for an acknowledged conflict that is being compared again. */
+  boolean isPending(TodoItem item, long nowNs) {
+    return item.subject() instanceof Conflict conflict && conflict.certainty() != Certainty.EXACT && find(item, conflict, nowNs) != null;
+  }
+
+  /** Returns the acknowledgement that continues to cover an item, or null. */
+  @Nullable Entry resume(TodoItem item, long nowNs) {
+    if (!(item.subject() instanceof Conflict conflict)) {
+      return null;
+    }
+    Ended ended = find(item, conflict, nowNs);
+    return ended != null
+            && conflict.certainty() == Certainty.EXACT
+            && !conflict.overlapStart().isBefore(ended.conflict.overlapStart().minus(GROWTH_MAX))
+            && !conflict.overlapEnd().isAfter(ended.conflict.overlapEnd().plus(GROWTH_MAX))
+        ? ended.entry
+        : null;
+  }
+
+  private @Nullable Ended find(TodoItem item, Conflict conflict, long nowNs) {
+    Ended ended = endedByPair.get(pairOf(conflict));
+    return ended != null
+            && nowNs - ended.atNs <= GAP_MAX.toNanos()
+            && !ConflictItems.isForThisParty(conflict)
+            && ended.urgency.equals(urgencyOf(item, conflict))
+            && ended.entry.covers(item)
+        ? ended
+        : null;
+  }
+
+  private static List<String> pairOf(Conflict conflict) {
+    return List.of(conflict.ownEntity(), conflict.otherEntity());
+  }
+
+  /** Returns the end of the item's key, which changes whenever any room has something to learn. */
+  private static String urgencyOf(TodoItem item, Conflict conflict) {
+    String start = conflict.overlapStart().toString();
+    return item.key().substring(item.key().indexOf(start) + start.length());
+  }
+}
