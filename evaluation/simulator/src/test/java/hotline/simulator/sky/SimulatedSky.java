@@ -248,6 +248,10 @@ final class SimulatedSky implements AutoCloseable {
     world.network().cutLink(caller, receiver);
   }
 
+  void repairLink(String caller, String receiver) {
+    world.network().repairLink(caller, receiver);
+  }
+
   Machine machine(String party) {
     return world.machine(party);
   }

@@ -82,15 +82,23 @@ final class MeasuredDelays {
     }
   }
 
-  /** The delays at one time. A new instance means that they have been measured again. */
+  /**
+   * The delays at one time. A new instance means that they have been measured again.
+   *
+   * @param tracked the live flights whose delay a track has given since the node started
+   */
   record Snapshot(
-      long atUs, long changeCount, Map<String, Delay> byTrack, Map<EntityId, Delay> byFlight) {}
+      long atUs,
+      long changeCount,
+      Map<String, Delay> byTrack,
+      Map<EntityId, Delay> byFlight,
+      Set<EntityId> tracked) {}
 
   private final ViewContext context;
   private final PrivateStore store;
   private final NoticeService notices;
   private final Supplier<TrafficPicture> traffic;
-  private volatile Snapshot last = new Snapshot(0, -1, Map.of(), Map.of());
+  private volatile Snapshot last = new Snapshot(0, -1, Map.of(), Map.of(), Set.of());
 
   MeasuredDelays(
       ViewContext context,
@@ -135,12 +143,26 @@ final class MeasuredDelays {
             .flatMap(picture.flights().strips()::flightsOf)
             .map(each -> new EntityId(HexFormat.of().parseHex(each)))
             .collect(Collectors.toSet());
+    Set<EntityId> tracked = new HashSet<>(last.tracked);
+    tracked.retainAll(live.keySet());
+    tracked.addAll(byFlight.keySet());
     for (Notice each : live.values()) {
-      if (!seen.contains(each.entity())) {
-        fromTakeOff(each, nowUs).ifPresent(delay -> byFlight.putIfAbsent(each.entity(), delay));
+      if (!tracked.contains(each.entity())) {
+        fromTakeOff(each, nowUs)
+            .filter(delay -> !seen.contains(each.entity()) || outlastsTrack(delay))
+            .ifPresent(delay -> byFlight.put(each.entity(), delay));
       }
     }
-    return new Snapshot(nowUs, changeCount, byTrack, byFlight);
+    return new Snapshot(nowUs, changeCount, byTrack, byFlight, tracked);
+  }
+
+  /**
+   * Returns whether the delay of a take-off holds for an aircraft that has been seen, but whose
+   * track has given no delay since the node started. A negative delay, or a local shift, may be the
+   * result of following that track before a restart.
+   */
+  private boolean outlastsTrack(Delay delay) {
+    return delay.us() > 0 && notices.ownAirspace(delay.flight.versionRef()).localShiftUs() == 0;
   }
 
   private static BinaryOperator<Delay> nearestInTime() {

@@ -184,10 +184,6 @@ public final class TakeOffService implements Closeable {
                 new RefusedException(
                     RefusalCodes.SHIFT_NOT_ALLOWED,
                     Sentence.of("take-off.too-far", Micros.toInstant(departure.plannedUs()))));
-    return surveyOf(flight, departure, now);
-  }
-
-  private TakeOffSurvey surveyOf(Notice flight, Departure departure, Departure.Option now) {
     return new TakeOffSurvey(
         node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
   }
@@ -246,15 +242,12 @@ public final class TakeOffService implements Closeable {
       Notice flight = findOwn(earlier.entity().hex());
       boolean isRecorded =
           amendment != null && amendment.done() && flight.version() == earlier.version() + 1;
-      Departure departure = list.departureOf(flight, node.terms()).orElse(null);
-      if (departure == null) {
+      if (list.departureOf(flight, node.terms()).isEmpty()) {
         // An officer has reported the flight as flying in the meantime.
         return amendment == null ? notOffered().reply() : amendment;
       }
-      TakeOffSurvey survey =
-          isRecorded
-              ? surveyOf(flight, departure, departure.at(departure.plannedUs(), 0).orElseThrow())
-              : surveyOf(flight);
+      // The aircraft is released only now, which on a slow link is well after its amended time.
+      TakeOffSurvey survey = surveyOf(flight);
       survey.enquire();
       TakeOffCheck check = survey.newCheck();
       if (isRecorded && survey.isClearOfEarlierEntries(check)) {
