@@ -1,8 +1,5 @@
 package hotline.cli.features;
 
-import java.time.temporal.ChronoUnit;
-import java.time.Duration;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
@@ -11,9 +8,12 @@ import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,22 +88,34 @@ class SortieWithOlderReleaseTest {
       current.start("south");
       current.agreeOnTerms("--set rules=4 --category transit");
       current.openLine();
-      older.run("east", "notice declare --category transit --at '46.85 N 9.53 E' --radius 2NM --floor FL240 --ceiling FL250 --start %s --end %s".formatted(now, now.plus(Duration.ofHours(1))));
+      older.run(
+          "east",
+          "notice declare --category transit --at '46.85 N 9.53 E' --radius 2NM --floor FL240 --ceiling FL250 --start %s --end %s"
+              .formatted(now, now.plus(Duration.ofHours(1))));
       String flight = declare(current, "HAWK1", "--start " + takeOff);
       current.run("south", "notice activate " + flight);
       current.run("south", "notice took-off " + flight + " " + takeOff);
 
-      assertThat(current.attempt("south", "notice change " + flight + " level --level FL280-290 --later-legs").code()).isEqualTo(1);
+      assertThat(
+              current
+                  .attempt(
+                      "south", "notice change " + flight + " level --level FL280-290 --later-legs")
+                  .code())
+          .isEqualTo(1);
       current.run("south", "notice take-off " + flight + " now");
 
-      older.await("east", "conflict list", all -> all.findValuesAsString("certainty").equals(List.of("EXACT")));
+      older.await(
+          "east",
+          "conflict list",
+          all -> all.findValuesAsString("certainty").equals(List.of("EXACT")));
       JsonNode volumes = current.run("south", "notice show " + flight).get("volumes");
       current.stop("south");
       older.start("south");
       assertThat(older.run("south", "notice show " + flight).get("volumes")).isEqualTo(volumes);
       older.stop("south");
       current.start("south");
-      assertThat(current.run("south", "notice change " + flight + " stay --minutes 5").toString()).contains("hold at");
+      assertThat(current.run("south", "notice change " + flight + " stay --minutes 5").toString())
+          .contains("hold at");
     }
   }
 

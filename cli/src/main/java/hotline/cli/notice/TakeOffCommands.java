@@ -38,7 +38,7 @@ abstract class TakeOffCommands extends GuidanceCommands {
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
           String reference) {
-    return check(node, reference, NoticeRequest.Ready::new);
+    return check(node, reference, entity -> new NoticeRequest.Ready(entity));
   }
 
   @Command(

@@ -142,10 +142,10 @@ public record ChangeOfPlan(
         turnsFrom == null
             && !places.isEmpty()
             && (seen != null
-                ? Footprints.contain(places, seen.position)
+                ? FootprintEdges.contain(places, seen.position)
                 : footprintsOf(during(present, fromUs, fromUs + 1)).stream()
                     .allMatch(each ->
-                        Footprints.areAround(
+                        FootprintEdges.areAround(
                             footprintsOf(
                                 during(
                                     next.volumes(),
@@ -155,7 +155,9 @@ public record ChangeOfPlan(
     long feetPerMinute =
         next.sortie() == null
             ? LevelChange.FEET_PER_MINUTE
-            : Math.min(next.sortie().rates().climbFeetPerMinute(), next.sortie().rates().descentFeetPerMinute());
+            : Math.min(
+                next.sortie().rates().climbFeetPerMinute(),
+                next.sortie().rates().descentFeetPerMinute());
     var climb =
         new Climb(
             heights,
@@ -181,7 +183,7 @@ public record ChangeOfPlan(
                   distanceMm(seen.knots, REACTION_US + seen.ageUs)
                       + Turn.of(Math.max(1, seen.knots), 180).overshootMm()
                       + NM_MM)
-              : turnsFrom != null ? turnsFrom : Footprints.circleAround(footprintsOf(present));
+              : turnsFrom != null ? turnsFrom : FootprintEdges.circleAround(footprintsOf(present));
       way.addAll(funnel(start, target, ahead, climb));
     }
     return way;
@@ -229,7 +231,10 @@ public record ChangeOfPlan(
       long beyondFeet =
           Math.max(target.floorFeet() - all.floorFeet(), all.ceilingFeet() - target.ceilingFeet());
       // Converting a height makes it uncertain, which can hide a real difference.
-      feet = from.datum() == to.datum() ? beyondFeet : Math.max(from.feetUpTo(to, datumMarginFeet), to.feetUpTo(from, datumMarginFeet));
+      feet =
+          from.datum() == to.datum()
+              ? beyondFeet
+              : Math.max(from.feetUpTo(to, datumMarginFeet), to.feetUpTo(from, datumMarginFeet));
     }
 
     /** Returns when the aircraft is at its new level at the latest. */
@@ -279,7 +284,7 @@ public record ChangeOfPlan(
             .distinct()
             .toList();
     if (points.size() < 2 || points.getFirst().timeUs() > atUs) {
-      Circle area = Footprints.circleAround(List.of(ahead.getFirst().volume().footprint()));
+      Circle area = FootprintEdges.circleAround(List.of(ahead.getFirst().volume().footprint()));
       return new Target(area.centre(), 0, 0, 0);
     }
     int end = 1;
@@ -351,10 +356,16 @@ public record ChangeOfPlan(
                     ahead.getFirst().volume().times().startUs(),
                     fromUs + FlightDelay.DELAY_MAX_US));
       }
-      // The levels of the plan depend on the distance to go, so those nearer to the target do not apply.
+      // The levels of the plan depend on the distance to go, so those nearer to the target do not
+      // apply.
       double toGoMm = (1 - end) * (double) (lengthMm - start.radiusMm());
       List<ExactVolume> meanwhile = during(ahead, startUs, endUs);
-      List<ExactVolume> asFar = meanwhile.stream().filter(each -> (double) Footprints.reachMm(each.volume().footprint(), target.position) >= toGoMm).toList();
+      List<ExactVolume> asFar =
+          meanwhile.stream()
+              .filter(each ->
+                  (double) FootprintEdges.reachMm(each.volume().footprint(), target.position)
+                      >= toGoMm)
+              .toList();
       List<ExactVolume> planned = isTimed && !asFar.isEmpty() ? asFar : meanwhile;
       Heights heights =
           hullOf(
@@ -372,8 +383,8 @@ public record ChangeOfPlan(
       blocks.add(
           block(
               around(
-                  Footprints.between(start.centre(), target.position, begin),
-                  Footprints.between(start.centre(), target.position, end),
+                  FootprintEdges.between(start.centre(), target.position, begin),
+                  FootprintEdges.between(start.centre(), target.position, end),
                   Math.max(halfWidthMm, target.halfWidthMm)),
               climb.widen(heights, startUs),
               startUs,
@@ -385,7 +396,7 @@ public record ChangeOfPlan(
   private static Footprint around(Position from, Position to, long halfWidthMm) {
     long lengthMm = from.distanceMm(to);
     return lengthMm < NM_MM || lengthMm > OUTLINE_MAX_MM || 2 * halfWidthMm > OUTLINE_MAX_MM
-        ? new Circle(Footprints.between(from, to, 0.5), halfWidthMm + lengthMm / 2)
+        ? new Circle(FootprintEdges.between(from, to, 0.5), halfWidthMm + lengthMm / 2)
         : Outline.around(List.of(from, to), halfWidthMm);
   }
 

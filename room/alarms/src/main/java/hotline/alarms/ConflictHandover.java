@@ -1,8 +1,8 @@
 package hotline.alarms;
 
-import hotline.api.view.Certainty;
 import hotline.alarms.AcknowledgedItems.Entry;
 import hotline.api.query.TodoItem;
+import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,23 +28,38 @@ final class ConflictHandover {
   private final Map<List<String>, Ended> endedByPair = new HashMap<>();
 
   void onEnded(TodoItem item, Entry entry, long nowNs) {
-    endedByPair.values().removeIf(each -> nowNs - each.atNs > GAP_MAX.toNanos());
+
     if (item.subject() instanceof Conflict conflict && conflict.certainty() == Certainty.EXACT) {
-      endedByPair.put(pairOf(conflict), new Ended(conflict, urgencyOf(item, conflict), entry, nowNs));
+      endedByPair.put(
+          pairOf(conflict), new Ended(conflict, urgencyOf(item, conflict), entry, nowNs));
     }
+  }
+
+  /** Forgets the conflicts that have been absent, because a danger that returns sounds again. */
+  void retainPresent(List<TodoItem> items, long nowNs) {
+    endedByPair
+        .entrySet()
+        .removeIf(each ->
+            nowNs - each.getValue().atNs > GAP_MAX.toNanos()
+                || items.stream()
+                    .noneMatch(item ->
+                        item.subject() instanceof Conflict conflict
+                            && pairOf(conflict).equals(each.getKey())));
   }
 
   /** Returns whether an item stands for an acknowledged conflict that is being compared again. */
-  boolean isPending(TodoItem item, long nowNs) {
-    return item.subject() instanceof Conflict conflict && conflict.certainty() != Certainty.EXACT && find(item, conflict, nowNs) != null;
+  boolean isPending(TodoItem item) {
+    return item.subject() instanceof Conflict conflict
+        && conflict.certainty() != Certainty.EXACT
+        && find(item, conflict) != null;
   }
 
   /** Returns the acknowledgement that continues to cover an item, or null. */
-  @Nullable Entry resume(TodoItem item, long nowNs) {
+  @Nullable Entry resume(TodoItem item) {
     if (!(item.subject() instanceof Conflict conflict)) {
       return null;
     }
-    Ended ended = find(item, conflict, nowNs);
+    Ended ended = find(item, conflict);
     return ended != null
             && conflict.certainty() == Certainty.EXACT
             && !conflict.overlapStart().isBefore(ended.conflict.overlapStart().minus(GROWTH_MAX))
@@ -53,10 +68,9 @@ final class ConflictHandover {
         : null;
   }
 
-  private @Nullable Ended find(TodoItem item, Conflict conflict, long nowNs) {
+  private @Nullable Ended find(TodoItem item, Conflict conflict) {
     Ended ended = endedByPair.get(pairOf(conflict));
     return ended != null
-            && nowNs - ended.atNs <= GAP_MAX.toNanos()
             && !ConflictItems.isForThisParty(conflict)
             && ended.urgency.equals(urgencyOf(item, conflict))
             && ended.entry.covers(item)

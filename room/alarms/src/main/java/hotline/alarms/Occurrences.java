@@ -56,7 +56,7 @@ final class Occurrences {
 
   private final AcknowledgedItems acknowledged;
   private final HoverFilter hoverFilter = new HoverFilter();
- private final ConflictHandover handover = new ConflictHandover();
+  private final ConflictHandover handover = new ConflictHandover();
   private final Map<String, Sighting> sightingsById = new HashMap<>();
   private final Map<String, Ended> endedById = new HashMap<>();
 
@@ -76,6 +76,7 @@ final class Occurrences {
     if (!acknowledged.isEmpty()) {
       endOccurrences(evaluation, nowNs);
     }
+    handover.retainPresent(evaluation.items(), nowNs);
     List<TodoItem> result = new ArrayList<>();
     for (TodoItem item : evaluation.items()) {
       if (!item.canBeAcknowledged() || item.isAlarm() || !isCovered(item, evaluation, nowNs)) {
@@ -102,7 +103,7 @@ final class Occurrences {
     if (!endedById.isEmpty()) {
       endedById.remove(item.occurrenceId());
     }
-    Entry earlier = item.isConflict() ? handover.resume(item, nowNs) : hoverFilter.resume(item, nowNs);
+    Entry earlier = item.isConflict() ? handover.resume(item) : hoverFilter.resume(item, nowNs);
     if (earlier != null) {
       // No officer has seen this return, so it is not stored, and sounds after a restart.
       String id = item.occurrenceId();
@@ -110,8 +111,8 @@ final class Occurrences {
           new Entry(id, item.severity(), item.sounds(), earlier.acknowledgement()), false);
       sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
     }
-    return earlier != null || handover.isPending(item, nowNs);
- }
+    return earlier != null || handover.isPending(item);
+  }
 
   private void endOccurrences(Evaluation evaluation, long nowNs) {
     Set<String> open = new HashSet<>();
@@ -138,7 +139,7 @@ final class Occurrences {
         endedById.put(id, new Ended(entry.acknowledgement(), nowNs));
         if (last != null && id.equals(last.item().occurrenceId())) {
           hoverFilter.onEnded(last.item(), quietById.get(id), entry, nowNs);
- handover.onEnded(last.item(), entry, nowNs);
+          handover.onEnded(last.item(), entry, nowNs);
         }
       }
     }

@@ -194,7 +194,7 @@ public final class FlownFlights {
 
   /** Returns a flight without the legs that a landing has freed, or empty if none is left. */
   Optional<FlownFlight> unflownPartOf(FlownFlight flight) {
-    return Landings.unflownPartOf(
+    return LandedLegs.unflownPartOf(
         flight,
         1 + store.aircraftIdentifiers().membersOf(flight.id()).size(),
         traffic.get().flights().strips());

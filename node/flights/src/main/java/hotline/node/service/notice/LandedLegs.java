@@ -13,14 +13,14 @@ import java.util.Optional;
  * Finds the legs of a sortie that need no airspace any more, because its aircraft has been seen to
  * land after them. A landing that is presumed or doubtful frees nothing.
  */
-final class Landings {
+final class LandedLegs {
   /** How far from its declared place a landing may be. */
   private static final long DISTANCE_MAX_MM = 3 * TypedDistance.NAUTICAL_MILE_MM;
 
   /** How much earlier than its measured delay suggests an aircraft may land. */
   private static final long EARLY_MAX_US = 5 * 60_000_000L;
 
-  private Landings() {}
+  private LandedLegs() {}
 
   /**
    * Returns the part of a flight that may still be flown, or empty if there is none.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Approximates footprints by points on their edges. */
-final class Footprints {
+final class FootprintEdges {
   private static final int CIRCLE_POINTS = 16;
 
   /**
@@ -18,7 +18,7 @@ final class Footprints {
    */
   private static final long TOLERANCE_MM = 500_000;
 
-  private Footprints() {}
+  private FootprintEdges() {}
 
   private static List<Position> pointsOf(Footprint footprint) {
     return switch (footprint) {
