@@ -5,7 +5,6 @@
 @param ArrangementForm method
 @param gg.jte.Content fields
 @template.part.form(form, body = @`
-  @template.part.hidden(form, "conflict", conflict.reference())
   @template.part.hidden(form, "separation", method)
   ${fields}
   <p><button class="btn big">${form.page().text("arrangement.propose", hotline.console.page.Format.party(conflict.otherParty()))}</button></p>

@@ -204,7 +204,8 @@ final class Routes {
       case "/evidence/*" -> downloadSealedFile(id);
       case "/group/*" -> view.workingGroup().findCase(id).map(this::workingGroupCasePage);
       case "/alerts/*" -> findAlertPage(id);
-      case "/ask/*" ->
+      case "/arrange/*" -> Optional.of(new Page(page.text("arrange.title"), "", Template.of("arrangement/page", page, "reference", id)));
+ case "/ask/*" ->
           Optional.of(
               new Page(
                   page.text("question.ask"),

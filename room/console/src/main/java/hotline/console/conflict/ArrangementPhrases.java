@@ -26,12 +26,12 @@ public final class ArrangementPhrases {
 
   /** Returns the address of the form with which an arrangement is proposed. */
   public static String formUrl(Conflict conflict) {
-    return "/arrange?conflict=" + conflict.reference();
+    return "/arrange/" + conflict.reference();
   }
 
   /** Returns the open conflict that the form concerns, even if an amendment has renamed it. */
-  public static Optional<Conflict> conflictOfForm(PageContext page) {
-    List<String> halves = halvesOf(page.submittedValue("conflict"));
+  public static Optional<Conflict> conflictOfForm(PageContext page, String reference) {
+    List<String> halves = halvesOf(reference);
     return page.activeConflicts()
         .filter(each -> halves.equals(halvesOf(each.reference())))
         .findFirst();

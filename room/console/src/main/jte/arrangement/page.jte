@@ -5,7 +5,8 @@
 @import hotline.console.conflict.ConflictText
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
-!{var conflict = ArrangementPhrases.conflictOfForm(page).orElse(null);}
+@param String reference
+!{var conflict = ArrangementPhrases.conflictOfForm(page, reference).orElse(null);}
 !{var draft = conflict == null ? null : page.api().conflicts().arrangementDraft(conflict.reference()).orElse(null);}
 <main class="page" id="main">
   @if(conflict == null)
