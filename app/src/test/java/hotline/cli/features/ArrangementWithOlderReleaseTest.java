@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.testkit.LongTest;
 import hotline.testkit.Released;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.LocalDate;
@@ -24,6 +25,9 @@ class ArrangementWithOlderReleaseTest {
         LineSite older = new LineSite(release, line);
         LineSite current = new LineSite(new Build.Current(InstantSource.system()), line)) {
       current.foundEastSouthLine("--rules 4");
+      Files.writeString(current.path("password.txt"), SiteVisitor.PASSWORD);
+      current.run(
+          "south", "officer add duty --role supervisor --password-file FOLDER/password.txt");
       older.start("east");
       current.start("south");
       current.agreeOnTerms("--set rules=4 --category transit");
@@ -38,6 +42,14 @@ class ArrangementWithOlderReleaseTest {
               .get(0);
       String reference = conflict.get("reference").asString();
       current.await("south", "arrangement figures " + reference, _ -> true);
+
+      SiteVisitor officer = current.visit("south");
+      assertThat(officer.signIn("duty")).isTrue();
+      assertThat(officer.get("/messages").body())
+          .contains("Ask East to move", "/arrange/" + reference, "await your answer: 1")
+          .doesNotContain("No messages yet");
+      assertThat(officer.get("/arrange/" + reference).body())
+          .contains("name=\"ownLevel\"", "name=\"ownTime\"", "name=\"words\"");
 
       String id =
           current
@@ -66,6 +78,19 @@ class ArrangementWithOlderReleaseTest {
       current.run("south", "arrangement end " + id.substring(0, 12));
       older.await("east", "status todo", all -> all.findValuesAsString("kind").contains("WARNING"));
       awaitState(current, "ENDED");
+
+      older.run("east", "notice retime " + conflict.get("otherEntity").asString() + " 1");
+      JsonNode request =
+          older.await(
+              "east", "conflict list", all -> all.at("/0/toBeAnsweredHere").asBoolean(false));
+      older.run("east", "message answer " + request.at("/0/messageId").asString() + " unable");
+      String counter =
+          current
+              .await("south", "conflict list", all -> all.at("/0/counterMessageId").isString())
+              .at("/0/counterMessageId")
+              .asString();
+      assertThat(officer.get("/todo").body())
+          .contains("/act/messages/" + counter + "/answer", ">Unable<");
     }
   }
 

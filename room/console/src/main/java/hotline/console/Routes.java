@@ -204,8 +204,13 @@ final class Routes {
       case "/evidence/*" -> downloadSealedFile(id);
       case "/group/*" -> view.workingGroup().findCase(id).map(this::workingGroupCasePage);
       case "/alerts/*" -> findAlertPage(id);
-      case "/arrange/*" -> Optional.of(new Page(page.text("arrange.title"), "", Template.of("arrangement/page", page, "reference", id)));
- case "/ask/*" ->
+      case "/arrange/*" ->
+          Optional.of(
+              new Page(
+                  page.text("arrange.title"),
+                  "",
+                  Template.of("arrangement/page", page, "reference", id)));
+      case "/ask/*" ->
           Optional.of(
               new Page(
                   page.text("question.ask"),
