@@ -12,13 +12,13 @@
   <p class="note">${page.text("change.note", answer.checked())}</p>
   @template.takeoff.options(page, flight.entity(), answer)
 @elseif(answer != null)
-  !{boolean isClear = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT;}
+  !{boolean canLeave = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT || answer.result() == TakeOffResult.ARRANGED;}
   <p class="take-off-answer" role="status">${page.localise(answer.headline())}</p>
   @for(var reason : answer.reasons())<p>${page.localise(reason)}</p>@endfor
   <p class="note">${page.text("take-off.note", answer.checked(), flight.planned())}</p>
   @template.takeoff.options(page, flight.entity(), answer)
   @if(answer.result() == TakeOffResult.NOT_KNOWN || answer.result() == TakeOffResult.NO_MOVE)@template.takeoff.ready(page, flight.entity(), "btn")@endif
-  @if(!isClear || answer.options().isEmpty())@template.takeoff.flying(page, flight, page.text("take-off.as-it-is"), "btn quiet")@endif
+  @if(!canLeave || answer.options().isEmpty())@template.takeoff.flying(page, flight, page.text("take-off.as-it-is"), "btn quiet")@endif
 @elseif(flight.stage() == TakeOffStage.NOT_ACTIVATED)
   <p>${page.text("take-off.inactive.why")}</p>
   @template.part.refused(page, hotline.api.view.LineAction.ACTIVATE, page.permissionsFor(flight.entity()))

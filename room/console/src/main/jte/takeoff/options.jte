@@ -7,13 +7,13 @@
 @param hotline.console.page.PageContext page
 @param String entity
 @param hotline.api.query.TakeOffApi.TakeOffAnswer answer
-!{boolean isClear = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT;}
-!{boolean proposes = isClear || answer.result() == TakeOffResult.WAIT || answer.result() == TakeOffResult.OTHER_LEVEL;}
+!{boolean canLeave = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT || answer.result() == TakeOffResult.ARRANGED;}
+!{boolean proposes = canLeave || answer.result() == TakeOffResult.WAIT || answer.result() == TakeOffResult.OTHER_LEVEL;}
 @for(var caution : answer.cautions())<p class="caution">${AlarmShapes.renderShape("p2")} ${page.localise(caution)}</p>@endfor
 @if(page.offers(Right.SPEAK))
   !{var form = page.form(NoticeRequest.AcceptTakeOff.class, entity);}
   @for(var option : answer.options())
-    !{boolean leads = proposes && option.equals(answer.options().getFirst()) && (isClear || option.choice() != TakeOffChoice.NOW);}
+    !{boolean leads = proposes && option.equals(answer.options().getFirst()) && (canLeave || option.choice() != TakeOffChoice.NOW);}
     <div data-key="${answer.id() + ":" + option.choice()}">
       @template.part.form(form, css = "row", explain = false, body = @`
         @template.part.hidden(form, "answer", answer.id())

@@ -190,7 +190,9 @@ public final class ConflictCommand {
           conflict.ownReference(),
           conflict.otherReference() + " (" + conflict.otherParty() + ")",
           QuantityText.toLowerCaseWords(conflict.state())
-              + (conflict.unresolvable() ? ", unresolvable" : "")
+              + (conflict.arranged()
+                  ? ", arranged"
+                  : conflict.unresolvable() ? ", unresolvable" : "")
               + (conflict.offersMoveToThisParty() ? ", ours to try" : "")
               + (conflict.marginsOnly() ? ", margins only" : "")
               + (conflict.certainty() == Certainty.EXACT ? "" : ", possible"),

@@ -121,7 +121,7 @@ final class DayDepartures {
         switch (answer.result()) {
           case NO_KNOWN_CONFLICT -> true;
           case WAIT, OTHER_LEVEL -> option.choice() != TakeOffChoice.NOW;
-          case CHECKING, NOT_KNOWN, NO_MOVE -> false;
+          case CHECKING, NOT_KNOWN, NO_MOVE, ARRANGED -> false;
         };
     String cautions = answer.cautions().toString();
     return isClear

@@ -56,6 +56,7 @@ final class DayOfficer {
     Predicate<DayFlight> inConflict = each -> each.isLive() && day.oracle.isMarked(each);
     Predicate<DayFlight> exact = each -> !each.entry.isBroad();
     Predicate<DayFlight> offPlan = in(NONCONFORMING).or(in(CONTINGENT));
+    var arrangements = new DayArrangements(day, party);
     return List.of(
         new FlightHabit(0, this::isToBeDeclared, moves::declare),
         new FlightHabit(20, this::isToBeMarked, this::markMeeting),
@@ -68,6 +69,9 @@ final class DayOfficer {
         new FlightHabit(1_500, waiting.or(flying), moves::chooseOnBoard),
         new FlightHabit(900, flying, moves::acceptOffer),
         new FlightHabit(300, flying.and(DayChanges::canChange), new DayChanges(day)::change),
+        new FlightHabit(400, inConflict, arrangements::propose),
+        new FlightHabit(30, inConflict, arrangements::answer),
+        new FlightHabit(1_500, inConflict, arrangements::end),
         new FlightHabit(120, flying.and(exact).and(in(ACCEPTED)), report(ACTIVATED)),
         new FlightHabit(20, in(ACCEPTED).and(this::haveBlocksBegun), report(ACTIVATED)),
         new FlightHabit(1_000, flying.and(in(ACTIVATED)), report(NONCONFORMING)),

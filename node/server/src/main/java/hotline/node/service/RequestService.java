@@ -209,7 +209,14 @@ public final class RequestService implements Closeable {
                 Duration.ZERO,
                 () -> watch.alerts.attendToWarnings(services.messageViews));
     var flown = new FlownFlights(context, store, services.notices, traffic::picture);
-    var collector = new TrafficCollector(context, store, detailExchange, services.notices, flown);
+    var collector =
+        new TrafficCollector(
+            context,
+            store,
+            detailExchange,
+            services.notices,
+            flown,
+            services.conflicts.arrangedFlights());
     var dangers = new NearbyDangers(context, urgentMessages, collector);
     planning =
         new PlanningService(

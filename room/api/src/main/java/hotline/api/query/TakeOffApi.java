@@ -54,7 +54,9 @@ public interface TakeOffApi {
     WAIT,
     OTHER_LEVEL,
     NOT_KNOWN,
-    NO_MOVE
+    NO_MOVE,
+    /** Every flight in the way of a take-off now is covered by an arrangement. */
+    ARRANGED
   }
 
   /**

@@ -14,6 +14,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.ChannelState;
 import hotline.line.disclosure.Extents;
+import hotline.line.message.ArrangementText;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
@@ -103,6 +104,8 @@ public final class NearbyDangers {
         messages.messages(RECENT_MESSAGES_MAX).stream()
             .filter(each -> each.kind() == MessageKind.WARNING)
             .filter(each -> each.understood().lifts() == null && each.understood().call() == null)
+            .filter(
+                each -> each.place() != null || !ArrangementText.isEnd(String.valueOf(each.text())))
             .filter(
                 each -> Duration.between(each.signed(), now).abs().compareTo(WARNING_LIFETIME) < 0);
     Map<List<Object>, Sentence> latest = new LinkedHashMap<>();

@@ -54,6 +54,7 @@ public final class TrafficCollector {
   private final DetailExchange exchange;
   private final Activations activations;
   private final FlownFlights flown;
+  private final ArrangedFlights arranged;
   private final Map<HeldKey, Extents> heldSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
@@ -62,12 +63,18 @@ public final class TrafficCollector {
       PrivateStore store,
       DetailExchange exchange,
       NoticeService notices,
-      FlownFlights flown) {
+      FlownFlights flown,
+      ArrangedFlights arranged) {
+    this.arranged = arranged;
     this.context = context;
     this.store = store;
     this.exchange = exchange;
     activations = notices.takeOffTimes().activations();
     this.flown = flown;
+  }
+
+  public ArrangedFlights arranged() {
+    return arranged;
   }
 
   public FlownFlights flown() {

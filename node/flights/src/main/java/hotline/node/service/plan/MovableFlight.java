@@ -69,6 +69,22 @@ record MovableFlight(
     }
   }
 
+  /** Works like {@link #load}, but locks a flight whose arrangement a plan must not disturb. */
+  static MovableFlight loadForPlan(Notice notice, TrafficSurvey.Factory node) {
+    MovableFlight it = load(notice, node);
+    return node.traffic().arranged().hasArrangement(notice.entity())
+        ? new MovableFlight(
+            it.flown,
+            notice,
+            it.offset,
+            FlightLocks.BOTH,
+            it.entered,
+            it.awaitsPermission,
+            it.readAtUs,
+            it.isAirborne)
+        : it;
+  }
+
   NoticeRef ref() {
     return flown.ref();
   }

@@ -223,7 +223,7 @@ final class PlanApplication implements PlanTask {
                   new RefusedException(
                       RefusalCodes.VERSION_OUTDATED,
                       Sentence.of("plan.check.outdated", move.view().reference())));
-      survey.addFlight(MovableFlight.load(notice, surveyFactory));
+      survey.addFlight(MovableFlight.loadForPlan(notice, surveyFactory));
       displacements.put(move.flight(), move.by());
       if (move.stay() != null) {
         rebuilt.put(move.flight(), stays.prepare(move.flight(), move.stay(), move.by()));

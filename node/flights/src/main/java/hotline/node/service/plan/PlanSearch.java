@@ -85,7 +85,11 @@ final class PlanSearch implements PlanTask {
     stays = movesStays ? new StayMoves(surveyFactory, survey) : null;
     rateLimitWait = new RateLimitWait(surveyFactory.threads());
     openConflicts =
-        conflictTracker.allPairStates().stream().filter(ConflictTracker::mayStillConflict).toList();
+        conflictTracker.allPairStates().stream()
+            .filter(ConflictTracker::mayStillConflict)
+            .filter(
+                each -> !surveyFactory.traffic().arranged().isArranged(each.own(), each.other()))
+            .toList();
     ownNotices = surveyFactory.flown().recordedNotices();
     var inConflict =
         openConflicts.stream().map(each -> each.own().entity()).collect(Collectors.toSet());
@@ -147,7 +151,7 @@ final class PlanSearch implements PlanTask {
     Notice next = flightsToSurvey.get(surveyedFlightCount);
     try {
       try {
-        survey.addFlight(MovableFlight.load(next, surveyFactory));
+        survey.addFlight(MovableFlight.loadForPlan(next, surveyFactory));
         rateLimitWait.recordFlightAnswered();
       } catch (RateLimitedException rateLimitException) {
         hasWaitedForRateLimit = true;

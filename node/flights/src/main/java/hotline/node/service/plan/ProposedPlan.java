@@ -101,6 +101,7 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
     for (Resolution.RemainingConflict<NoticeRef> each : resolution.remaining()) {
       survey
           .findMovableFlight(each.flight())
+          .filter(_ -> !node.traffic().arranged().isArranged(each.flight(), each.other()))
           .ifPresent(flight -> {
             Notice other = survey.otherPartyNotice(each.other());
             // If the traffic around some flights could not be obtained, a blocking flight of this
@@ -116,7 +117,9 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
                     reason,
                     each.reason() == Obstacle.ALLOCATED
                         ? Sentence.of("plan.allocated")
-                        : PlanText.explain(reason, flight, survey)));
+                        : node.traffic().arranged().hasArrangement(each.flight().entity())
+                            ? Sentence.of("plan.arranged")
+                            : PlanText.explain(reason, flight, survey)));
           });
     }
     List<Move> moves =

@@ -28,6 +28,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -91,19 +92,29 @@ final class TakeOffAnswers {
 
   TakeOffAnswer complete(TakeOffSurvey survey, TakeOffCheck check) {
     TakeOffCheck.Answer answer = check.answer();
+    boolean isArranged = survey.isArranged(check);
+    if (isArranged) {
+      // The arrangement needs no wait or other level, and the latter would end it.
+      answer =
+          new TakeOffCheck.Answer(
+              Outcome.NO_KNOWN_CONFLICT, answer.inTheWay(), Optional.empty(), Optional.empty());
+    }
     List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
     switch (answer.outcome()) {
       case NO_KNOWN_CONFLICT ->
           reasons.add(
               Sentence.of(
-                  check.obstaclesOf(survey.now).isEmpty()
-                      ? "take-off.why.clear"
-                      : "take-off.why.only-own"));
+                  isArranged
+                      ? "take-off.why.arranged"
+                      : check.obstaclesOf(survey.now).isEmpty()
+                          ? "take-off.why.clear"
+                          : "take-off.why.only-own"));
       case NOT_KNOWN -> reasons.addAll(survey.describeGaps(check));
       case NO_MOVE -> reasons.add(Sentence.of("take-off.why.no-move"));
       case WAIT, OTHER_LEVEL -> {}
     }
     List<Sentence> cautions = new ArrayList<>(survey.describeDangers());
+    cautions.addAll(survey.describeArrangements(check));
     notices
         .takeOffTimes()
         .find(survey.flight)
@@ -148,10 +159,12 @@ final class TakeOffAnswers {
     return new TakeOffAnswer(
         nextId(),
         context.clock().instant(),
-        TakeOffResult.valueOf(answer.outcome().name()),
-        answer.outcome() == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
-            ? Sentence.of("take-off.result.cautions")
-            : headlineOf(survey.flight, answer),
+        isArranged ? TakeOffResult.ARRANGED : TakeOffResult.valueOf(answer.outcome().name()),
+        isArranged
+            ? Sentence.of("arrangement.not-clear")
+            : answer.outcome() == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
+                ? Sentence.of("take-off.result.cautions")
+                : headlineOf(survey.flight, answer),
         List.copyOf(reasons),
         cautions.stream().distinct().toList(),
         List.copyOf(options));

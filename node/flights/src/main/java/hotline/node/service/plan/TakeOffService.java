@@ -329,6 +329,13 @@ public final class TakeOffService implements Closeable {
                       .or(() -> survey.confirmLaterTime(atUs).filter(wasAnnounced))
                   : check.toleratingOwnFlights().freeOption(atUs, 0).filter(wasAnnounced))
               .filter(each -> each.takeOffUs() > survey.now.takeOffUs());
+    } else if (shown.result() == TakeOffResult.ARRANGED) {
+      option =
+          Optional.of(survey.now)
+              .filter(wasAnnounced)
+              .filter(_ ->
+                  survey.isArranged(check)
+                      && shown.cautions().containsAll(survey.describeArrangements(check)));
     } else if (chosen.choice() == TakeOffChoice.NOW
         && shown.result() != TakeOffResult.NO_KNOWN_CONFLICT) {
       option = Optional.of(survey.now);

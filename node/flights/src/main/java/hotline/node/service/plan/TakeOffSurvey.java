@@ -197,12 +197,14 @@ final class TakeOffSurvey {
   }
 
   /**
-   * Returns whether a take-off now is clear of everything but the flights that were recorded later.
+   * Returns whether a take-off now is clear of everything but the flights that are arranged or were
+   * recorded later.
    */
   boolean isClearOfEarlierEntries(TakeOffCheck check) {
     return gaps.isEmpty()
         && Stream.concat(
                 check.toleratingOwnFlights().obstaclesOf(now).stream(), check.gapsOf(now).stream())
+            .filter(each -> arrangementFor(each).isEmpty())
             .allMatch(each ->
                 each.source().notice() != null
                     && !each.source().party().equals(flight.party())
@@ -210,6 +212,33 @@ final class TakeOffSurvey {
                         .filter(
                             it -> it.index() > flight.index() && it.state() == NoticeState.ACCEPTED)
                         .isPresent());
+  }
+
+  /** Describes the arrangements that cover flights in the way of a take-off now. */
+  List<Sentence> describeArrangements(TakeOffCheck check) {
+    return check.obstaclesOf(now).stream()
+        .flatMap(each -> arrangementFor(each).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Returns whether something is in the way of a take-off now, and all of it is arranged. */
+  boolean isArranged(TakeOffCheck check) {
+    List<Finding> inTheWay = check.toleratingOwnFlights().obstaclesOf(now);
+    return gaps.isEmpty()
+        && !inTheWay.isEmpty()
+        && check.gapsOf(now).isEmpty()
+        && inTheWay.stream().allMatch(each -> arrangementFor(each).isPresent());
+  }
+
+  /** An arrangement does not cover a flight at another time than the one that it has declared. */
+  private Optional<Sentence> arrangementFor(Finding finding) {
+    return finding.isDeclaredConflict()
+        ? node.traffic()
+            .arranged()
+            .describeIfItHolds(
+                flight.entity(), List.copyOf(now.airspace().declared()), finding.source().flight())
+        : Optional.empty();
   }
 
   /** Names the dangers near the route that the check cannot compare with it. */

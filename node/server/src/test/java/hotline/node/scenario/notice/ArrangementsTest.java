@@ -1,5 +1,6 @@
 package hotline.node.scenario.notice;
 
+import static hotline.node.scenario.PlannerFixture.EAST_POSITION;
 import static hotline.node.scenario.PlannerFixture.WEST_POSITION;
 import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
@@ -10,12 +11,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.Reply;
 import hotline.api.query.ItemKind;
 import hotline.api.query.LineApi;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.query.TodoApi.ListedItem;
 import hotline.api.request.ArrangementRequest;
 import hotline.api.request.ArrangementRequest.Step;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.RecordRequest;
+import hotline.api.request.TakeOffChoice;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ArrangementViews.Arrangement;
@@ -29,6 +33,8 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.PlanViews.PlannedMove;
+import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.casefile.StatisticViews.FlightOutcomes;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
@@ -318,6 +324,78 @@ class ArrangementsTest {
     assertThat(outcomes(SOUTH)).isEqualTo(new FlightOutcomes(0, 0, 0, 1, 0, 1));
     assertThat(line.south().lineStatistics().statistics().weeks())
         .isEqualTo(line.north().lineStatistics().statistics().weeks());
+  }
+
+  @Test
+  void readyShowsTheAgreementAndAnEarlyTakeOffKeepsIt() {
+    agree(SOUTH, propose(NORTH, "FL160", "FL150"));
+
+    TakeOffAnswer answer = ready(NORTH, hawk);
+    assertThat(answer.result()).isEqualTo(TakeOffResult.ARRANGED);
+    assertThat(answer.cautions().toString()).contains("North stays at or above FL160");
+    assertSucceeded(
+        line.north().submit(new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, answer.id())));
+
+    awaitSilently(() ->
+        line.findNotice(line.south(), hawk).state() == NoticeStatus.ACTIVATED
+            && hasDraft(NORTH)
+            && hasDraft(SOUTH));
+    assertThat(line.findNotice(line.south(), hawk).version()).isEqualTo(2);
+    assertThat(conflict(NORTH).arranged() && conflict(SOUTH).arranged()).isTrue();
+  }
+
+  @Test
+  void readyDoesNotCallATakeOffArrangedThatWouldEndTheArrangementOrMeetAThirdFlight() {
+    agree(SOUTH, propose(NORTH, "FL160", "FL150"));
+    var _ =
+        flights.declareFlight(
+            line.south(), flights.blockNotice("THIRD", WEST_POSITION, 190, 220, 20, 50));
+    line.waitUntil(
+        () -> line.north().conflicts().conflicts(false).size() == 2, "the third flight conflicts");
+    assertThat(ready(NORTH, hawk).result())
+        .isNotIn(TakeOffResult.ARRANGED, TakeOffResult.NO_KNOWN_CONFLICT);
+
+    // South's block would then last until minute 78, and North's delayed one until minute 80.
+    assertSucceeded(line.north().submit(new NoticeRequest.Retime(hawk, 600, null)));
+    awaitDraft(SOUTH);
+    line.advanceClockMinutes(30);
+    assertThat(ready(SOUTH, orlan).result())
+        .isNotIn(TakeOffResult.ARRANGED, TakeOffResult.NO_KNOWN_CONFLICT);
+  }
+
+  @Test
+  void plannerLeavesAnArrangedFlightWhereItIs() {
+    assertSucceeded(
+        line.south().submit(flights.blockNotice("LOW", EAST_POSITION, 200, 220, 100, 130)));
+    assertSucceeded(
+        line.north().submit(flights.blockNotice("HIGH", EAST_POSITION, 220, 240, 100, 130)));
+    flights.awaitConflicts(2);
+    assertThat(flights.createPlan(line.north(), false).moves())
+        .extracting(PlannedMove::label)
+        .containsExactly("HIGH");
+    String reference = line.north().conflicts().conflicts(false).getLast().reference();
+    line.waitUntil(
+        () -> line.south().conflicts().arrangementDraft(reference).isPresent(),
+        "South knows the flights");
+    String id =
+        idOf(
+            line.north()
+                .submit(
+                    new ArrangementRequest.Propose(
+                        reference, ArrangementForm.LEVELS, "FL230", "FL210", null, null, null)));
+    answer(SOUTH, id, AnswerWord.AFFIRM);
+    line.waitUntil(
+        () -> line.north().conflicts().conflicts(false).getLast().arranged(), "it is arranged");
+
+    var plan = flights.createPlan(line.north(), false);
+
+    assertThat(plan.moves()).isEmpty();
+    assertThat(plan.remaining()).extracting(RemainingConflict::ownEntity).containsExactly(hawk);
+  }
+
+  private TakeOffAnswer ready(String party, String flight) {
+    assertSucceeded(line.api(party).submit(new NoticeRequest.Ready(flight)));
+    return requireNonNull(line.api(party).departures().takeOff(flight).orElseThrow().answer());
   }
 
   private Conflict conflict(String party) {
