@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * decides what counts as traffic. It sends nothing, and is thread-safe.
  */
 public final class TrafficCollector {
-  private static final int NAMED_MAX = 4;
+  private static final int NAMED_MAX = 12;
   private static final int CACHED_SURROUNDINGS_MAX = 1_000;
 
   /** Another party's flight that the record shows to be early or late. */
