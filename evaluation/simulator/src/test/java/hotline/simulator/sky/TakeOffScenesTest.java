@@ -140,7 +140,7 @@ class TakeOffScenesTest extends LateRouteScenes {
 
     assertThat(own(flight).state()).isEqualTo(NoticeStatus.ACTIVATED);
     assertThat(scene.north.api().guidance().pilotInstructions().getFirst().phrase().toString())
-        .startsWith("RLF21, your level is amended to flight level 170");
+        .isEqualTo("RLF21, depart at 0000, maintain flight level 170");
   }
 
   @Test

@@ -124,7 +124,7 @@ class WrongClockScenesTest extends LateRouteScenes {
   /** Sets the clock ahead for longer than any clean-up waits, except for the hourly ones. */
   private void jumpAheadAndBack(int days, boolean isAtStart) {
     for (int sign : List.of(1, -1)) {
-      scene.sky().machine("north").clock().jumpByNs(Duration.ofDays(sign * days).toNanos());
+      scene.sky().machine("north").clock().jumpByNs(Duration.ofDays((long) sign * days).toNanos());
       if (isAtStart) {
         scene.restartNorth();
       }

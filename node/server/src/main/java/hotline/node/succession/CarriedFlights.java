@@ -159,13 +159,16 @@ final class CarriedFlights {
         requests.add(
             OpenFlight.requestFor(
                 flight.declaration(), states.legs().byFlight().get(flight.entity())));
-      } else if (restorePrivateState(flight, notice, done) instanceof Reply refusal) {
-        refusalsByEntity.put(flight.entity(), refusal.sentence());
-      } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
-        submitted.add(flight);
-        requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));
       } else {
-        done.add(flight.code());
+        Reply refusal = restorePrivateState(flight, notice, done);
+        if (refusal != null) {
+          refusalsByEntity.put(flight.entity(), refusal.sentence());
+        } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
+          submitted.add(flight);
+          requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));
+        } else {
+          done.add(flight.code());
+        }
       }
     }
     progress.markDone(done);

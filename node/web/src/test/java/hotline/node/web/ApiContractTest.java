@@ -171,6 +171,7 @@ class ApiContractTest {
               "isRestoringConflicts",
               "stripsNeedingAttention",
               "broadFlightsDue",
+              "proposalsShownOnConflicts",
               "backstopFindings"));
       // Only the pages and the signed forms use these methods.
       reached.addAll(List.of("fromMemory", "isEnrolledOfficerKey", "isBroadUnlessChosen"));

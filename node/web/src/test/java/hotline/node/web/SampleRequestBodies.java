@@ -35,6 +35,8 @@ final class SampleRequestBodies {
               "post-notices-private-state",
               "{\"former\": \"00\", \"items\": [{\"kind\": \"legs\", \"value\": \"\"}]}"),
           Map.entry("post-notices-ready", ""),
+          Map.entry("post-notices-take-off-time", "{\"at\": \"1230Z\"}"),
+          Map.entry("post-notices-change", "{\"change\": \"STAY\", \"minutes\": 5}"),
           Map.entry("post-notices-take-off", "{\"choice\": \"WAIT\"}"),
           Map.entry("post-notices-find-shift", ""),
           Map.entry("post-notices-find-moves", ""),

@@ -46,6 +46,7 @@ public sealed interface PointRequest extends Request {
       summary = "Load points from a CSV or GPX file",
       right = Right.SPEAK,
       bytesMax = PointApi.FILE_BYTES_MAX)
+  @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   record Load(
       byte[] bytes,
       @InQuery("Whether to remove the entries that earlier files brought, and this one lacks")

@@ -314,7 +314,7 @@ class ArrangementsTest {
         line.north().submit(new NoticeRequest.ChangeState(hawk, NoticeStatus.ACTIVATED)));
     for (String reason : List.of("Too large.", "Still too large.")) {
       assertSucceeded(
-          line.north().submit(new NoticeRequest.Dispute(orlan, DisputeGround.values()[0], reason)));
+          line.north().submit(new NoticeRequest.Dispute(orlan, DisputeGround.CONDITION, reason)));
     }
     assertThat(outcomes(NORTH)).isEqualTo(new FlightOutcomes(1, 0, 1, 0, 0, 0));
     assertThat(outcomes(SOUTH)).isEqualTo(new FlightOutcomes(0, 1, 0, 0, 0, 1));

@@ -168,7 +168,7 @@ class OrdinarySortiesTest {
                 .land(1_465, true, 0)),
         named(
             "helicopter that leaves a mountain base of unknown elevation",
-            new SortiePilot(5_600, 500, "").to(30, 0, amsl(4_000), 120).land(1_400, true, 0)),
+            new SortiePilot(-10, 5_600, 500, "").to(30, 0, amsl(4_000), 120).land(1_400, true, 0)),
         named(
             "helicopter that stops at a hut of unknown elevation",
             new SortiePilot(1_465, 500, "1465 ft")

@@ -53,14 +53,20 @@ final class SortiePilot {
   private final StringBuilder text = new StringBuilder();
   private final double feetPerSecond;
   private final int elevationFeet;
-  private Position position = BASE;
+  private Position position;
   private double timeS;
 
   /** Begins with a take-off, whose brackets continue with {@code details}. */
   SortiePilot(int elevationFeet, int feetPerMinute, String details) {
+    this(0, elevationFeet, feetPerMinute, details);
+  }
+
+  /** Begins north of the base, which is an airport whose elevation the node knows. */
+  SortiePilot(double north, int elevationFeet, int feetPerMinute, String details) {
+    position = position(0, north);
     this.elevationFeet = elevationFeet;
     feetPerSecond = feetPerMinute / 60.0;
-    text.append("%s [take off %s]".formatted(place(0, 0), details));
+    text.append("%s [take off %s]".formatted(place(0, north), details));
   }
 
   static Level fl(int level) {
