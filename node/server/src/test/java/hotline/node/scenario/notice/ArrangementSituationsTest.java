@@ -1,0 +1,478 @@
+package hotline.node.scenario.notice;
+
+import static hotline.node.scenario.PlannerFixture.WEST_POSITION;
+import static hotline.node.scenario.TwoNodes.NORTH;
+import static hotline.node.scenario.TwoNodes.SOUTH;
+import static hotline.node.scenario.TwoNodes.assertSucceeded;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.Reply;
+import hotline.api.query.ItemKind;
+import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.query.TodoApi.ListedItem;
+import hotline.api.request.ArrangementRequest;
+import hotline.api.request.ArrangementRequest.Step;
+import hotline.api.request.MessageRequest;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.RecordRequest;
+import hotline.api.request.Request;
+import hotline.api.request.StatusRequest;
+import hotline.api.request.TodoRequest;
+import hotline.api.view.AnswerWord;
+import hotline.api.view.ArrangementViews.Arrangement;
+import hotline.api.view.ArrangementViews.ArrangementForm;
+import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.MessageKind;
+import hotline.api.view.NoticeStatus;
+import hotline.api.view.PartyState;
+import hotline.node.scenario.PlannerFixture;
+import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests that an arrangement silences its conflict only while both pilots can keep to it. North's
+ * block is at FL100-200 from minute 10 to 70, and South's at FL120-180 from minute 12 to 60.
+ */
+@GateTest
+class ArrangementSituationsTest {
+  private static final List<String> PARTIES = List.of(NORTH, SOUTH);
+
+  private TwoNodes line;
+  private PlannerFixture flights;
+  private String hawk;
+  private String orlan;
+
+  @BeforeEach
+  void declareAConflict(@TempDir Path folder) throws IOException {
+    line = new TwoNodes(folder).start().agreeOnTerms();
+    flights = new PlannerFixture(line);
+    hawk =
+        flights.declareFlight(
+            line.north(), flights.blockNotice("HAWK1", WEST_POSITION, 100, 200, 10, 70));
+    orlan = declareForSouth("ORLAN1", 120, 180, 12, 60);
+  }
+
+  @AfterEach
+  void stopNodes() throws IOException {
+    line.close();
+  }
+
+  @Test
+  void amendmentThatClearsTheConflictAndIsUndoneDoesNotReviveIt() {
+    arrangeLevels();
+    shiftOutOfTheConflictAndBack(12_000, 0);
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void delayThatClearsTheConflictAndIsUndoneKeepsIt() {
+    arrangeLevels();
+    shiftOutOfTheConflictAndBack(0, 7_200);
+    awaitBoth(orlan, Conflict::arranged);
+  }
+
+  @Test
+  void levelsThatContradictAnotherArrangementOfTheFlightAreRefused() {
+    String third = declareForSouth("THIRD", 130, 200, 12, 60);
+    arrangeLevels();
+
+    assertThat(levels(NORTH, third, "FL130", "FL190").done()).isFalse();
+    assertThat(levels(SOUTH, third, "FL190", "FL130").done()).isFalse();
+  }
+
+  @Test
+  void ofTwoContradictoryProposalsOnlyTheFirstToBeAgreedHolds() {
+    String third = declareForSouth("THIRD", 130, 200, 12, 60);
+    String below = idOf(levels(SOUTH, third, "FL190", "FL130"));
+    arrangeLevels();
+
+    answer(NORTH, below, AnswerWord.AFFIRM, null);
+
+    awaitEnd(third);
+    awaitBoth(orlan, Conflict::arranged);
+  }
+
+  @Test
+  void flightCanPassBetweenTwoOthers() {
+    String third = declareForSouth("THIRD", 130, 200, 12, 60);
+    arrangeLevels();
+
+    agree(SOUTH, third, idOf(levels(NORTH, third, "FL180", "FL190")));
+
+    awaitBoth(orlan, Conflict::arranged);
+  }
+
+  @Test
+  void thirdFlightSoundsBesideAnArrangedOne() {
+    arrangeLevels();
+    String third = declareForSouth("THIRD", 170, 200, 12, 60);
+
+    assertThat(conflict(NORTH, third).arrangement()).isNull();
+    PARTIES.forEach(party -> awaitSound(party, ItemKind.CONFLICT));
+  }
+
+  @Test
+  void aircraftThatIsAlreadyInThePlaceCannotPromiseToEnterLater() {
+    line.advanceClockMinutes(15);
+    changeState(NORTH, hawk, NoticeStatus.ACTIVATED);
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+
+    String reference = conflict(NORTH, orlan).reference();
+    assertThat(line.north().conflicts().arrangementDraft(reference).orElseThrow().ownTime())
+        .isNull();
+    assertThat(times(20, 22).done()).isFalse();
+  }
+
+  @Test
+  void takeOffIntoThePlaceBeforeTheAgreedTimeEndsIt() {
+    agree(SOUTH, orlan, idOf(times(35, 37)));
+    line.advanceClockMinutes(12);
+
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void readyDoesNotSendTheWaitingFlightIntoThePlace() {
+    agree(SOUTH, orlan, idOf(times(35, 37)));
+    line.advanceClockMinutes(12);
+
+    submit(SOUTH, new NoticeRequest.Ready(orlan));
+
+    assertThat(
+            requireNonNull(line.south().departures().takeOff(orlan).orElseThrow().answer())
+                .result())
+        .isNotIn(TakeOffResult.ARRANGED, TakeOffResult.NO_KNOWN_CONFLICT);
+  }
+
+  @Test
+  void takeOffsInTheAgreedOrderKeepIt() {
+    agree(SOUTH, orlan, idOf(times(35, 37)));
+    line.advanceClockMinutes(10);
+    changeState(NORTH, hawk, NoticeStatus.ACTIVATED);
+    line.advanceClockMinutes(28);
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+
+    awaitBoth(orlan, Conflict::arranged);
+  }
+
+  @Test
+  void timesCannotBeAgreedOnceTheFirstFlightShouldHaveLeft() {
+    String id = idOf(times(15, 17));
+    line.advanceClockMinutes(20);
+
+    answer(SOUTH, id, AnswerWord.AFFIRM, null);
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void firstFlightThatIsDelayedBeyondItsTimeEndsIt() {
+    agree(SOUTH, orlan, idOf(times(15, 17)));
+    submit(NORTH, new NoticeRequest.Retime(hawk, 480, null));
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void remarkOfAnAffirmIsListed() {
+    String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
+
+    answer(SOUTH, id, AnswerWord.AFFIRM, "Only for the first ten minutes.");
+
+    awaitBoth(orlan, Conflict::arranged);
+    assertThat(items(NORTH)).extracting(ListedItem::kind).contains(ItemKind.ANSWER);
+  }
+
+  @Test
+  void standbyArrangesNothingAndLeavesTheProposalOpen() {
+    String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
+    answer(SOUTH, id, AnswerWord.STANDBY, null);
+
+    assertThat(conflict(NORTH, orlan).arranged()).isFalse();
+    agree(SOUTH, orlan, id);
+  }
+
+  @Test
+  void newFiguresRemindBothRoomsAgain() {
+    arrangeLevels();
+    PARTIES.forEach(party -> acknowledge(party, ItemKind.ARRANGEMENT_FOR_PILOT));
+
+    agree(NORTH, orlan, idOf(levels(SOUTH, orlan, "FL170", "FL130")));
+
+    assertThat(arrangement(NORTH).instruction()).hasToString("stay at or below flight level 130");
+    for (String party : PARTIES) {
+      assertThat(items(party))
+          .extracting(ListedItem::kind)
+          .containsOnlyOnce(ItemKind.ARRANGEMENT_FOR_PILOT);
+    }
+  }
+
+  @Test
+  void declinedNewFiguresLeaveTheOldOnesInEffect() {
+    String first = arrangeLevels();
+    String second = idOf(levels(SOUTH, orlan, "FL170", "FL130"));
+    awaitSound(NORTH, ItemKind.CONFLICT);
+
+    submit(NORTH, new ArrangementRequest.Decide(second, Step.DECLINE));
+
+    awaitBoth(
+        orlan,
+        each -> each.proposal() != null && each.proposal().state() == ArrangementState.DECLINED);
+    assertThat(arrangement(SOUTH).id()).isEqualTo(first);
+    awaitBoth(orlan, Conflict::arranged);
+  }
+
+  @Test
+  void endSoundsAlthoughTheConflictWasAcknowledgedAndCanBeArrangedAgain() {
+    awaitSound(SOUTH, ItemKind.CONFLICT);
+    acknowledge(SOUTH, ItemKind.CONFLICT);
+    submit(NORTH, new ArrangementRequest.Decide(arrangeLevels(), Step.END));
+    awaitEnd(orlan);
+
+    String _ = arrangeLevels();
+  }
+
+  @Test
+  void endDuringASuspensionSounds() {
+    String id = arrangeLevels();
+    submit(NORTH, new StatusRequest.State(PartyState.SUSPENDED, null, null, "Near pass."));
+
+    submit(SOUTH, new ArrangementRequest.Decide(id, Step.END));
+
+    awaitEnd(orlan);
+    awaitSound(NORTH, ItemKind.WARNING);
+  }
+
+  @Test
+  void flightThatReturnsToItsPlanDoesNotReviveIt() {
+    arrangeLevels();
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+    changeState(SOUTH, orlan, NoticeStatus.NONCONFORMING);
+    line.waitUntil(
+        () ->
+            line.north().messages().messages(20).stream()
+                .anyMatch(each -> String.valueOf(each.text()).startsWith("ARRANGEMENT ENDED")),
+        "the end is recorded");
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void nodeThatWasStoppedLearnsOfAnAmendment() throws IOException {
+    arrangeLevels();
+    line.stop(SOUTH);
+    submit(NORTH, new NoticeRequest.Shift(hawk, -1_000L, 0L, null));
+    line.start(SOUTH);
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void unrecordedEndOutlastsARestart() throws IOException {
+    String id = arrangeLevels();
+    submit(NORTH, new RecordRequest.Sequencer(false));
+    submit(NORTH, new ArrangementRequest.Decide(id, Step.END));
+    awaitEnd(orlan);
+
+    line.stop(SOUTH);
+    line.start(SOUTH);
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void amendmentWhileAProposalWaitsPreventsItsAgreement() {
+    String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
+    submit(NORTH, new NoticeRequest.Shift(hawk, -5_000L, 0L, null));
+    awaitBoth(
+        orlan,
+        each -> each.proposal() != null && each.proposal().state() == ArrangementState.UNFIT);
+
+    assertThat(line.south().submit(new ArrangementRequest.Decide(id, Step.AGREE)).done()).isFalse();
+  }
+
+  @Test
+  void flightThatIsCancelledAndDeclaredAgainIsNotArranged() {
+    arrangeLevels();
+    submit(SOUTH, new NoticeRequest.ChangeState(orlan, NoticeStatus.ENDED));
+    awaitNoConflict();
+    assertThat(items(NORTH))
+        .extracting(ListedItem::kind)
+        .doesNotContain(ItemKind.ARRANGEMENT_FOR_PILOT);
+
+    String again = declareForSouth("ORLAN2", 120, 180, 12, 60);
+
+    assertThat(conflict(NORTH, again).arrangement()).isNull();
+  }
+
+  @Test
+  void typedTextThatEndsItMakesTheConflictSound() {
+    String text =
+        "ARRANGEMENT ENDED: it was agreed too late. Tell your pilot. [" + arrangeLevels() + "]";
+
+    submit(
+        SOUTH,
+        new MessageRequest.Send(
+            MessageKind.TEXT, List.of(NORTH), text, "en", null, null, null, List.of(), null));
+
+    awaitEnd(orlan);
+  }
+
+  private void shiftOutOfTheConflictAndBack(long feet, long seconds) {
+    submit(SOUTH, new NoticeRequest.Shift(orlan, feet, seconds, null));
+    awaitNoConflict();
+    submit(SOUTH, new NoticeRequest.Shift(orlan, -feet, -seconds, null));
+    awaitComparison(orlan);
+  }
+
+  private String declareForSouth(String label, int floor, int ceiling, int start, int end) {
+    String flight =
+        flights.declareFlight(
+            line.south(), flights.blockNotice(label, WEST_POSITION, floor, ceiling, start, end));
+    awaitComparison(flight);
+    return flight;
+  }
+
+  private void changeState(String party, String flight, NoticeStatus state) {
+    submit(party, new NoticeRequest.ChangeState(flight, state));
+    line.waitUntil(
+        () ->
+            PARTIES.stream()
+                .allMatch(each -> line.findNotice(line.api(each), flight).state() == state),
+        "both nodes have the state");
+  }
+
+  private void submit(String party, Request request) {
+    assertSucceeded(line.api(party).submit(request));
+  }
+
+  private Optional<Conflict> findConflict(String party, String southFlight) {
+    return line.api(party).conflicts().conflicts(false).stream()
+        .filter(each -> List.of(each.ownEntity(), each.otherEntity()).contains(southFlight))
+        .findFirst();
+  }
+
+  private Conflict conflict(String party, String southFlight) {
+    return findConflict(party, southFlight).orElseThrow();
+  }
+
+  private Arrangement arrangement(String party) {
+    return requireNonNull(conflict(party, orlan).arrangement());
+  }
+
+  private List<ListedItem> items(String party) {
+    return line.api(party).todo().todoItems();
+  }
+
+  private void acknowledge(String party, ItemKind kind) {
+    List<String> ids =
+        items(party).stream().filter(each -> each.kind() == kind).map(ListedItem::id).toList();
+    submit(party, new TodoRequest.AcknowledgeItems(ids, "duty", ""));
+  }
+
+  private void awaitComparison(String southFlight) {
+    for (String party : PARTIES) {
+      line.waitUntil(
+          () ->
+              findConflict(party, southFlight)
+                  .flatMap(each -> line.api(party).conflicts().arrangementDraft(each.reference()))
+                  .isPresent(),
+          "the flights are fully compared");
+    }
+  }
+
+  private void awaitNoConflict() {
+    line.waitUntil(
+        () -> PARTIES.stream().allMatch(party -> findConflict(party, orlan).isEmpty()),
+        "the conflict is cleared");
+  }
+
+  private void awaitBoth(String southFlight, Predicate<Conflict> condition) {
+    line.waitUntil(
+        () ->
+            PARTIES.stream()
+                .allMatch(party -> findConflict(party, southFlight).filter(condition).isPresent()),
+        "both nodes show it");
+  }
+
+  private void awaitSound(String party, ItemKind kind) {
+    line.waitUntil(
+        () -> items(party).stream().anyMatch(each -> each.kind() == kind && each.sounding()),
+        kind + " sounds at " + party);
+  }
+
+  private void awaitEnd(String southFlight) {
+    awaitBoth(
+        southFlight,
+        each -> each.arrangement() != null && each.arrangement().state() == ArrangementState.ENDED);
+    PARTIES.forEach(party -> awaitSound(party, ItemKind.CONFLICT));
+  }
+
+  private Reply levels(String party, String southFlight, String own, String other) {
+    String reference = conflict(party, southFlight).reference();
+    return line.api(party)
+        .submit(
+            new ArrangementRequest.Propose(
+                reference, ArrangementForm.LEVELS, own, other, null, null, null));
+  }
+
+  /** Proposes that North leaves and South enters, each some minutes from now. */
+  private Reply times(int leftBy, int notBefore) {
+    var now = line.clock.instant().truncatedTo(ChronoUnit.SECONDS);
+    return line.north()
+        .submit(
+            new ArrangementRequest.Propose(
+                conflict(NORTH, orlan).reference(),
+                ArrangementForm.TIMES,
+                null,
+                null,
+                now.plus(leftBy, ChronoUnit.MINUTES).toString(),
+                now.plus(notBefore, ChronoUnit.MINUTES).toString(),
+                null));
+  }
+
+  /** Arranges that North stays at or above FL160 and South at or below FL150. */
+  private String arrangeLevels() {
+    String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
+    agree(SOUTH, orlan, id);
+    return id;
+  }
+
+  private static String idOf(Reply reply) {
+    return requireNonNull(assertSucceeded(reply).id());
+  }
+
+  private void agree(String party, String southFlight, String id) {
+    awaitRecorded(party, id);
+    submit(party, new ArrangementRequest.Decide(id, Step.AGREE));
+    awaitBoth(
+        southFlight, each -> each.arranged() && requireNonNull(each.arrangement()).id().equals(id));
+  }
+
+  private void answer(String party, String id, AnswerWord word, @Nullable String remark) {
+    awaitRecorded(party, id);
+    submit(party, new MessageRequest.Answer(id, word, remark));
+  }
+
+  private void awaitRecorded(String party, String id) {
+    line.waitUntil(
+        () ->
+            line.api(party).messages().message(id).filter(each -> each.index() != null).isPresent(),
+        "the message arrives");
+  }
+}
