@@ -51,7 +51,10 @@ final class ConflictItems {
     return items;
   }
 
-  /** Returns the reminder to tell a pilot, which is a card once the flight is about to leave. */
+  /**
+   * Returns the reminder to tell a pilot, which is a card once the flight is about to leave. It
+   * sounds for an airborne flight in the room that proposed, which cannot know when the other agrees.
+   */
   private static Optional<TodoItem> reminderOf(RuleContext context, Conflict conflict) {
     Arrangement arrangement = conflict.arrangement();
     if (arrangement == null || !conflict.arranged()) {
@@ -65,13 +68,17 @@ final class ConflictItems {
                 each.state() == NoticeStatus.ACCEPTED
                     && !TodoSection.isImminent(each.start(), context.now()))
             .isPresent();
-    return Optional.of(
+    boolean sounds =
+        !arrangement.proposedBy().equals(conflict.otherParty())
+            && flight.filter(each -> each.state() == NoticeStatus.ACTIVATED).isPresent();
+    TodoItem reminder =
         TodoItem.of(
                 ItemKind.ARRANGEMENT_FOR_PILOT,
                 "arrangement:" + arrangement.id(),
                 new PilotReminder(conflict.ownEntity(), name, arrangement),
                 Sentence.of("pilot.tell.name", new TitleNames.Identifier(name)))
-            .inSection(canWait ? TodoSection.LATER : TodoSection.ACT_NOW));
+            .inSection(canWait ? TodoSection.LATER : TodoSection.ACT_NOW);
+    return Optional.of(sounds ? reminder.withState(State.UNACCEPTED) : reminder);
   }
 
   /** Returns whether the conflicts are being rebuilt, so that the absence of one proves nothing. */

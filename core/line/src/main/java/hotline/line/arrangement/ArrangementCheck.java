@@ -49,8 +49,10 @@ public record ArrangementCheck(
    * A flight's known volumes.
    *
    * @param times the period of the whole flight, as the record states it
+   * @param isAirborne whether the aircraft has taken off, and so can no longer wait on the ground
    */
-  public record Flight(EntityId entity, List<ExactVolume> volumes, TimeInterval times) {}
+  public record Flight(
+      EntityId entity, List<ExactVolume> volumes, TimeInterval times, boolean isAirborne) {}
 
   /** Why the figures of an arrangement cannot be used. */
   public enum Fault {
@@ -253,11 +255,17 @@ public record ArrangementCheck(
                   TimeInterval times = each.volume().times();
                   return each.path() == null
                           && isRoundedTo(times.startUs(), flight.times().startUs())
+                          && !(flight.isAirborne() && liesWithin(each, region))
                       ? times.endUs() - 1
                       : times.startUs() + overlapOfLegsUs(each);
                 }))
         .min()
         .orElseThrow();
+  }
+
+  private static boolean liesWithin(ExactVolume volume, Region region) {
+    return ConflictArea.borderOf(volume.volume().footprint()).stream()
+        .allMatch(region.place()::contains);
   }
 
   private boolean isRoundedTo(long exactUs, long recordedUs) {

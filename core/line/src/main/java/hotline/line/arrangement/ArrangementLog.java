@@ -33,13 +33,8 @@ public final class ArrangementLog {
   /** A recorded proposal, which is addressed to {@code addressee}. */
   public record Proposal(LineMessage message, Arrangement arrangement, String addressee) {
 
-    /** Returns the last instant at which a proposal that was signed at a time can be agreed. */
-    public static long lapseTimeUs(long signedUs) {
-      return signedUs + Arrangement.PROPOSAL_LIFETIME.toNanos() / 1_000;
-    }
-
     public long lapseTimeUs() {
-      return lapseTimeUs(message.saidUs());
+      return arrangement.lapseTimeUs(message.saidUs());
     }
 
     /** Returns the addressee's recorded final answer. */

@@ -146,7 +146,7 @@ public final class ConflictArea {
     }
   }
 
-  private static List<Position> borderOf(Footprint footprint) {
+  static List<Position> borderOf(Footprint footprint) {
     List<Position> points = new ArrayList<>();
     switch (footprint) {
       case Circle circle -> {

@@ -58,6 +58,42 @@ public record Arrangement(NoticeRef proposer, NoticeRef addressee, Region region
     DOES_NOT_FIT
   }
 
+  /**
+   * Returns the last instant at which this arrangement can be agreed. Once a flight should have left
+   * the place, it is too late to tell its pilot.
+   *
+   * @param proposedUs when the proposal was signed
+   */
+  public long lapseTimeUs(long proposedUs) {
+    long lapseUs = proposedUs + PROPOSAL_LIFETIME.toNanos() / 1_000;
+    return method instanceof Sequential times && times.leftByUs() > proposedUs
+        ? Math.min(lapseUs, times.leftByUs())
+        : lapseUs;
+  }
+
+  /**
+   * Returns whether this arrangement and another one leave a flight of both no level at some place
+   * and time.
+   */
+  public boolean contradicts(Arrangement other, long datumMarginFeet) {
+    return (keepsAboveLimitOf(other, datumMarginFeet)
+            || other.keepsAboveLimitOf(this, datumMarginFeet))
+        && region.period().overlaps(other.region.period())
+        && region.place().intersects(other.region.place());
+  }
+
+  private boolean keepsAboveLimitOf(Arrangement other, long datumMarginFeet) {
+    if (!(method instanceof Vertical ours
+        && other.method instanceof Vertical theirs
+        && ours.upper().equals(other.otherThan(theirs.upper())))) {
+      return false;
+    }
+    Level floor = ours.atOrAbove();
+    Level ceiling = theirs.atOrBelow();
+    long marginFeet = floor.isAboveSea() == ceiling.isAboveSea() ? 0 : datumMarginFeet;
+    return floor.feet() + marginFeet > ceiling.feet();
+  }
+
   /** Returns the one of the two flights that is not the given one. */
   public EntityId otherThan(EntityId flight) {
     return flight.equals(proposer.entity()) ? addressee.entity() : proposer.entity();

@@ -1,6 +1,5 @@
 package hotline.line.statistics;
 
-import hotline.line.arrangement.ArrangementLog;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Kind;
@@ -104,7 +103,7 @@ final class ConflictStatistics {
   }
 
   /** A request to move or a proposal, which the party of the side's flight has to answer. */
-  private record Question(SideKey side, boolean isProposal, long signedUs) {}
+  private record Question(SideKey side, boolean isProposal, long lapseUs) {}
 
   private final Map<Key, Counts> countsByWeekAndParty = new TreeMap<>();
   private final Map<EntityId, Flight> flights = new HashMap<>();
@@ -159,7 +158,11 @@ final class ConflictStatistics {
     Side side = track(message.party(), key, asked);
     SequencedMap<StatementId, Question> questions =
         questionsBySender.computeIfAbsent(message.party(), _ -> new LinkedHashMap<>());
-    questions.put(message.id(), new Question(key, isProposal, message.saidUs()));
+    long lapseUs =
+        message.meaning() instanceof MessageMeaning.ArrangementProposal proposal
+            ? proposal.arrangement().lapseTimeUs(message.saidUs())
+            : Long.MAX_VALUE;
+    questions.put(message.id(), new Question(key, isProposal, lapseUs));
     if (questions.size() > TRACKED_PER_PARTY_MAX) {
       questions.pollFirstEntry();
     }
@@ -215,7 +218,7 @@ final class ConflictStatistics {
       if (proposer != null
           && message.equals(proposer.openProposal)
           && answer.word() == Word.AFFIRM
-          && answer.timeUs() <= ArrangementLog.Proposal.lapseTimeUs(question.signedUs())) {
+          && answer.timeUs() <= question.lapseUs()) {
         setResult(key, Result.ARRANGED);
         setResult(key.opposite(), Result.ARRANGED);
       }

@@ -1,7 +1,7 @@
 package hotline.node.message;
 
+import hotline.api.view.AnswerWord;
 import hotline.api.view.OpenItems.FloodStage;
-import hotline.line.arrangement.ArrangementLog;
 import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
@@ -136,14 +136,24 @@ public final class OpenMessages {
 
   /**
    * Returns whether a routine message about an arrangement is settled. Its conflict shows the
-   * outcome, so only another party's proposal can be open, and only until it lapses.
+   * outcome, so only another party's proposal can be open, and only until it lapses. The
+   * conflict does not show a remark that accompanies an AFFIRM, so that answer is listed as usual.
    */
   private boolean isLeftToItsConflict(MessageStatus message) {
-    return message.lane() == Lane.ROUTINE
-        && MessageMeaning.aboutArrangement(message.body()).isPresent()
-        && (message.body().kind() != Kind.QUERY
-            || message.party().equals(sources.party())
-            || nowUs > ArrangementLog.Proposal.lapseTimeUs(message.signedAtUs()));
+    MessageMeaning meaning = MessageMeaning.aboutArrangement(message.body()).orElse(null);
+    if (message.lane() != Lane.ROUTINE || meaning == null) {
+      return false;
+    }
+    if (!(meaning instanceof MessageMeaning.ArrangementProposal proposal)) {
+      return true;
+    }
+    return message.party().equals(sources.party())
+        ? message
+            .progressOf(proposal.party())
+            .flatMap(MessageStatus.PartyProgress::finalAnswer)
+            .filter(each -> each.word() == AnswerWord.AFFIRM && each.text() != null)
+            .isEmpty()
+        : nowUs > proposal.arrangement().lapseTimeUs(message.signedAtUs());
   }
 
   /**

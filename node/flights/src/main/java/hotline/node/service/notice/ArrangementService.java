@@ -87,10 +87,12 @@ public final class ArrangementService {
     if (region == null) {
       return refusal(explainFault(check, method, pair.otherParty()));
     }
-    long lapseUs = Proposal.lapseTimeUs(Micros.fromInstant(context.clock().instant()));
-    var message =
-        ArrangementText.proposal(
-            new Arrangement(pair.own(), pair.other(), region, method), pair.otherParty(), lapseUs);
+    var arrangement = new Arrangement(pair.own(), pair.other(), region, method);
+    if (arrangements.contradictsEarlierOne(pair, arrangement, Long.MAX_VALUE)) {
+      return refusal(Sentence.of("arrangement.refused.contradicts"));
+    }
+    long lapseUs = arrangement.lapseTimeUs(Micros.fromInstant(context.clock().instant()));
+    var message = ArrangementText.proposal(arrangement, pair.otherParty(), lapseUs);
     return MessageMeaning.aboutArrangement(message).isEmpty()
         ? refusal(Sentence.of("arrangement.refused.wording"))
         : withSentence(

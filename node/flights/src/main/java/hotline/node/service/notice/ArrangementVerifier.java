@@ -4,13 +4,16 @@ import hotline.airspace.TimeInterval;
 import hotline.flight.GridBlocks;
 import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ConflictArea;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
 import hotline.line.notice.Notice;
+import hotline.line.body.NoticeState;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
+import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import java.io.IOException;
@@ -19,6 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares arrangements with the stored volumes of their flights. The results are cached, because
@@ -33,7 +39,7 @@ final class ArrangementVerifier {
   /** The disclosed volumes of a version are only ever added to, so their number identifies them. */
   private record Versions(NoticeRef own, NoticeRef other, int disclosedCount, long termsNumber) {}
 
-  private record Question(Arrangement arrangement, Versions versions) {}
+  private record Question(Arrangement arrangement, Versions versions, Set<EntityId> airborne) {}
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -49,8 +55,14 @@ final class ArrangementVerifier {
 
   /** Returns the check for two flights, or empty if their known volumes allow no arrangement. */
   Optional<ArrangementCheck> checkOf(Notice own, Notice other, Terms terms) throws IOException {
-    ArrangementCheck.Flight ours = toFlight(own, declaredVolumes(own.versionRef()));
-    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()));
+    return checkOf(own, other, terms, airborneOf(own, other));
+  }
+
+  private Optional<ArrangementCheck> checkOf(
+      Notice own, Notice other, Terms terms, Set<EntityId> airborne) throws IOException {
+    ArrangementCheck.Flight ours = toFlight(own, declaredVolumes(own.versionRef()), airborne);
+    ArrangementCheck.Flight theirs =
+        toFlight(other, disclosedVolumes(other.versionRef()), airborne);
     return areaOf(own.versionRef(), other.versionRef(), terms)
         .map(area -> toCheck(ours, theirs, area, terms));
   }
@@ -58,24 +70,43 @@ final class ArrangementVerifier {
   /** Returns why an arrangement does not hold for the present versions of its flights. */
   Optional<EndReason> findBreak(Arrangement arrangement, Notice own, Notice other, Terms terms)
       throws IOException {
+    Set<EntityId> airborne = mustWait(arrangement, nowUs()) ? airborneOf(own, other) : Set.of();
     var question =
-        new Question(arrangement, versionsOf(own.versionRef(), other.versionRef(), terms));
+        new Question(arrangement, versionsOf(own.versionRef(), other.versionRef(), terms), airborne);
     Optional<Optional<EndReason>> cached = Optional.ofNullable(verdicts.get(question));
     if (cached.isPresent()) {
       return cached.get();
     }
-    Optional<EndReason> verdict = decide(arrangement, own, other, terms);
+    Optional<EndReason> verdict = decide(arrangement, own, other, terms, airborne);
     verdicts.put(question, verdict);
     return verdict;
   }
 
-  private Optional<EndReason> decide(Arrangement arrangement, Notice own, Notice other, Terms terms)
+  /** Returns whether one flight of an arrangement still has to wait for the other at a time. */
+  private static boolean mustWait(Arrangement arrangement, long timeUs) {
+    return arrangement.method() instanceof Arrangement.Sequential times
+        && timeUs < times.notBeforeUs();
+  }
+
+  private long nowUs() {
+    return Micros.fromInstant(context.view().instant());
+  }
+
+  private static Set<EntityId> airborneOf(Notice own, Notice other) {
+    return Stream.of(own, other)
+        .filter(each -> each.state() != NoticeState.ACCEPTED)
+        .map(Notice::entity)
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<EndReason> decide(
+      Arrangement arrangement, Notice own, Notice other, Terms terms, Set<EntityId> airborne)
       throws IOException {
     boolean isOurs = arrangement.proposer().entity().equals(own.entity());
     NoticeRef ownThen = isOurs ? arrangement.proposer() : arrangement.addressee();
     NoticeRef otherThen = isOurs ? arrangement.addressee() : arrangement.proposer();
     ConflictArea then = areaOf(ownThen, otherThen, terms).orElse(null);
-    ArrangementCheck now = checkOf(own, other, terms).orElse(null);
+    ArrangementCheck now = checkOf(own, other, terms, airborne).orElse(null);
     if (then == null
         || then.isExceededBy(arrangement.region())
         || then.findDepartureFrom(arrangement.region()).isPresent()) {
@@ -100,12 +131,15 @@ final class ArrangementVerifier {
                 .map(_ -> EndReason.DOES_NOT_FIT));
   }
 
-  /** Returns whether an arrangement would hold if this party's flight declared these volumes. */
+  /** Returns whether an arrangement would hold if this party's flight took off with these volumes. */
   boolean holdsAfterRetiming(
       Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
       throws IOException {
-    var ours = new ArrangementCheck.Flight(own.entity(), retimed, GridBlocks.spanOf(retimed));
-    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()));
+    TimeInterval span = GridBlocks.spanOf(retimed);
+    boolean isEarly = mustWait(arrangement, Math.max(nowUs(), span.startUs()));
+    var ours = new ArrangementCheck.Flight(own.entity(), retimed, span, isEarly);
+    // The caller has found that the other flight keeps to the arrangement.
+    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()), Set.of());
     return ConflictArea.of(retimed, theirs.volumes(), terms.minima())
         .map(area -> toCheck(ours, theirs, area, terms))
         .filter(check -> findBreak(arrangement, check).isEmpty())
@@ -118,13 +152,21 @@ final class ArrangementVerifier {
         own, other, area, terms, context.surface(), context.config().terrain().allowanceFt());
   }
 
-  /** Compares the flown volumes, because a broad flight can change its route within its blocks. */
+  /**
+   * Compares the flown volumes, because a broad flight can change its route within its blocks.
+   * Every version counts: one that cleared the conflict has given the pilot other instructions.
+   */
   private boolean isOnlyRetimed(NoticeRef before, NoticeRef after) throws IOException {
     List<ExactVolume> earlier = store.ownAirspace(before).flown().volumes();
-    List<ExactVolume> later = store.ownAirspace(after).flown().volumes();
-    return before.equals(after)
-        || (earlier.size() == later.size()
-            && ArrangementCheck.differOnlyInTime(byItem(earlier), byItem(later)));
+    for (long version = after.version(); version > before.version(); version--) {
+      List<ExactVolume> later =
+          store.ownAirspace(new NoticeRef(after.entity(), version)).flown().volumes();
+      if (earlier.size() != later.size()
+          || !ArrangementCheck.differOnlyInTime(byItem(earlier), byItem(later))) {
+        return false;
+      }
+    }
+    return before.version() <= after.version();
   }
 
   private static Map<Integer, ExactVolume> byItem(List<ExactVolume> volumes) {
@@ -159,8 +201,9 @@ final class ArrangementVerifier {
     return List.copyOf(store.exchanges().disclosedVolumes(other).values());
   }
 
-  private static ArrangementCheck.Flight toFlight(Notice notice, List<ExactVolume> volumes) {
+  private static ArrangementCheck.Flight toFlight(
+ Notice notice, List<ExactVolume> volumes, Set<EntityId> airborne) {
     return new ArrangementCheck.Flight(
-        notice.entity(), volumes, new TimeInterval(notice.startUs(), notice.endUs()));
+        notice.entity(), volumes, new TimeInterval(notice.startUs(), notice.endUs()), airborne.contains(notice.entity()));
   }
 }

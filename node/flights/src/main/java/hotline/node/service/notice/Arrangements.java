@@ -8,6 +8,7 @@ import hotline.line.arrangement.ArrangementLog.OwnedFlight;
 import hotline.line.arrangement.ArrangementLog.Proposal;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
+import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
 import hotline.line.message.Delivery;
 import hotline.line.notice.Notice;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,7 +123,7 @@ final class Arrangements {
   }
 
   private boolean isTimely(Proposal proposal, Delivery.Answered affirm, long nextProposalIndex) {
-    long index = context.view().indexOf(affirm.statement()).orElse(Long.MAX_VALUE);
+    long index = affirmIndexOf(proposal);
     Instant latestArrival = Micros.toInstant(proposal.lapseTimeUs()).plus(ANSWER_TRANSIT_MAX);
     return affirm.timeUs() <= proposal.lapseTimeUs()
         && index <= nextProposalIndex
@@ -193,11 +195,45 @@ final class Arrangements {
     }
     try {
       EndReason reason = verifier.findBreak(proposal.arrangement(), own, other, terms).orElse(null);
+      if (reason == null
+          && contradictsEarlierOne(pair, proposal.arrangement(), affirmIndexOf(proposal))) {
+        reason = EndReason.DOES_NOT_FIT;
+      }
       uncheckedSinceByProposal.remove(proposal.message().id());
       return Optional.of(new Status(proposal, reason == null ? ifHolds : ifBroken, reason, null));
     } catch (IOException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns whether either flight of a pair could not keep to an arrangement as well as to one with
+   * a third flight.
+   *
+   * @param affirmIndex only an arrangement that was agreed before this entry counts
+   */
+  boolean contradictsEarlierOne(PairState pair, Arrangement arrangement, long affirmIndex) {
+    long marginFeet = context.terms().map(each -> each.separation().datumMarginFt()).orElse(0L);
+    return Stream.of(pair.own(), pair.other())
+        .flatMap(flight -> conflictTracker.pairStatesOf(flight.entity()).stream())
+        .filter(other -> !other.pair().equals(pair.pair()))
+        .anyMatch(other ->
+            proposalsFor(other).reversed().stream()
+                    .filter(each -> each.affirm().isPresent())
+                    .findFirst()
+                    .filter(each ->
+                        affirmIndexOf(each) < affirmIndex
+                            && each.arrangement().contradicts(arrangement, marginFeet))
+                    .isPresent()
+                && isArranged(other));
+  }
+
+  /** Returns the index of a proposal's AFFIRM, or the greatest value if none is recorded. */
+  private long affirmIndexOf(Proposal proposal) {
+    return proposal
+        .affirm()
+        .map(each -> context.view().indexOf(each.statement()).orElse(Long.MAX_VALUE))
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns whether an arrangement would hold if this party's flight had other times. */

@@ -111,7 +111,9 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   public Set<String> proposalsShownOnConflicts() {
     Set<StatementId> ids = new HashSet<>();
     for (PairState pair : openPairs()) {
-      arrangements.proposalsFor(pair).forEach(each -> ids.add(each.message().id()));
+      arrangements.proposalsFor(pair).stream()
+          .filter(each -> each.affirm().filter(answer -> answer.text() != null).isEmpty())
+          .forEach(each -> ids.add(each.message().id()));
       arrangements
           .proposalOf(pair)
           .filter(each -> each.state() == ArrangementViews.ArrangementState.UNFIT)

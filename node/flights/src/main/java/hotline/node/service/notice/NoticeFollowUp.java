@@ -201,6 +201,7 @@ public final class NoticeFollowUp implements Closeable {
   private static boolean needsFollowUp(Effect effect) {
     return switch (effect) {
       case NoticeEffect.Declared _,
+          NoticeEffect.Moved _,
           NoticeEffect.Ended _,
           MessageEffect.MessageArrived _,
           TermsEffect.InForce _,
@@ -213,7 +214,6 @@ public final class NoticeFollowUp implements Closeable {
               .finalAnswer()
               .filter(each -> each.word() == Word.UNABLE || each.word() == Word.AFFIRM)
               .isPresent();
-      case NoticeEffect.Moved moved -> moved.state().isDeviating();
       default -> false;
     };
   }

@@ -73,14 +73,14 @@ class ArrangementSituationsTest {
   @Test
   void amendmentThatClearsTheConflictAndIsUndoneDoesNotReviveIt() {
     arrangeLevels();
-    shiftOutOfTheConflictAndBack(12_000, 0);
+    shiftOutOfTheConflictAndBack(240, 300, 12, 60);
     awaitEnd(orlan);
   }
 
   @Test
   void delayThatClearsTheConflictAndIsUndoneKeepsIt() {
     arrangeLevels();
-    shiftOutOfTheConflictAndBack(0, 7_200);
+    shiftOutOfTheConflictAndBack(120, 180, 130, 178);
     awaitBoth(orlan, Conflict::arranged);
   }
 
@@ -156,7 +156,7 @@ class ArrangementSituationsTest {
     assertThat(
             requireNonNull(line.south().departures().takeOff(orlan).orElseThrow().answer())
                 .result())
-        .isNotIn(TakeOffResult.ARRANGED, TakeOffResult.NO_KNOWN_CONFLICT);
+        .isNotIn(TakeOffResult.valueOf("ARRANGED"), TakeOffResult.NO_KNOWN_CONFLICT);
   }
 
   @Test
@@ -195,6 +195,21 @@ class ArrangementSituationsTest {
 
     awaitBoth(orlan, Conflict::arranged);
     assertThat(items(NORTH)).extracting(ListedItem::kind).contains(ItemKind.ANSWER);
+  }
+
+  @Test
+  void agreementSoundsInTheProposingRoomUntilItsAirbornePilotIsTold() {
+    changeState(NORTH, hawk, NoticeStatus.ACTIVATED);
+    changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
+    arrangeLevels();
+
+    awaitSound(NORTH, ItemKind.ARRANGEMENT_FOR_PILOT);
+    acknowledge(NORTH, ItemKind.ARRANGEMENT_FOR_PILOT);
+
+    for (String party : PARTIES) {
+      assertThat(items(party))
+          .noneMatch(each -> each.kind() == ItemKind.ARRANGEMENT_FOR_PILOT && each.sounding());
+    }
   }
 
   @Test
@@ -298,7 +313,7 @@ class ArrangementSituationsTest {
   @Test
   void amendmentWhileAProposalWaitsPreventsItsAgreement() {
     String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
-    submit(NORTH, new NoticeRequest.Shift(hawk, -5_000L, 0L, null));
+    submit(NORTH, new NoticeRequest.Shift(hawk, -1_000L, 0L, null));
     awaitBoth(
         orlan,
         each -> each.proposal() != null && each.proposal().state() == ArrangementState.UNFIT);
@@ -333,11 +348,16 @@ class ArrangementSituationsTest {
     awaitEnd(orlan);
   }
 
-  private void shiftOutOfTheConflictAndBack(long feet, long seconds) {
-    submit(SOUTH, new NoticeRequest.Shift(orlan, feet, seconds, null));
+  private void shiftOutOfTheConflictAndBack(int floor, int ceiling, int start, int end) {
+    amendSouth(floor, ceiling, start, end);
     awaitNoConflict();
-    submit(SOUTH, new NoticeRequest.Shift(orlan, -feet, -seconds, null));
+    amendSouth(120, 180, 12, 60);
     awaitComparison(orlan);
+  }
+
+  private void amendSouth(int floor, int ceiling, int start, int end) {
+    var flight = flights.blockNotice("ORLAN1", WEST_POSITION, floor, ceiling, start, end);
+    submit(SOUTH, flight.toBuilder().entity(orlan).build());
   }
 
   private String declareForSouth(String label, int floor, int ceiling, int start, int end) {
