@@ -29,6 +29,11 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
+import hotline.api.request.DeclarationBuilder;
+import hotline.api.request.TermsRequest;
+import hotline.api.view.Certainty;
+import hotline.line.terms.SeparationTerms;
+import hotline.line.terms.Terms;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -156,7 +161,7 @@ class ArrangementSituationsTest {
     assertThat(
             requireNonNull(line.south().departures().takeOff(orlan).orElseThrow().answer())
                 .result())
-        .isNotIn(TakeOffResult.valueOf("ARRANGED"), TakeOffResult.NO_KNOWN_CONFLICT);
+        .isNotIn(TakeOffResult.ARRANGED, TakeOffResult.NO_KNOWN_CONFLICT);
   }
 
   @Test
@@ -346,6 +351,71 @@ class ArrangementSituationsTest {
             MessageKind.TEXT, List.of(NORTH), text, "en", null, null, null, List.of(), null));
 
     awaitEnd(orlan);
+  }
+
+  @Test
+  void termsThatRaiseTheVerticalMinimumEndIt() throws IOException {
+    arrangeLevels();
+    var minima = new SeparationTerms(9_260_000, 2_000, 0, 0, 0, 3_000);
+    Terms next = line.defaultTerms().draftSuccessor().set(SeparationTerms.CLAUSE, minima).build();
+
+    submit(NORTH, new TermsRequest.Propose(next.encode()));
+    line.waitUntil(() -> line.south().terms().currentTerms().size() == 2, "South has the terms");
+    submit(SOUTH, new TermsRequest.Decide(next.hash().hex(), TermsRequest.Verb.SIGN, ""));
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void figuresOfABroadFlightDoNotDependOnItsRouteButAChangeOfRouteEndsIt() {
+    submit(NORTH, new NoticeRequest.ChangeState(hawk, NoticeStatus.ENDED));
+    awaitNoConflict();
+    String broad = flights.declareFlight(line.north(), broadRoute("47.05 N 6.1 E").build());
+    awaitComparison(orlan);
+    String reference = conflict(NORTH, orlan).reference();
+    assertThat(line.north().conflicts().arrangementDraft(reference).orElseThrow().region())
+        .isEqualTo(line.south().conflicts().arrangementDraft(reference).orElseThrow().region());
+    var words =
+        new ArrangementRequest.Propose(
+            reference, ArrangementForm.WORDS, null, null, null, null, "North stays east.");
+    agree(SOUTH, orlan, idOf(line.north().submit(words)));
+
+    submit(NORTH, broadRoute("47.1 N 6.1 E").entity(broad).build());
+
+    awaitEnd(orlan);
+  }
+
+  @Test
+  void volumesThatAreWithheldASecondTimeSoundAgain() {
+    arrangeLevels();
+    for (int round = 0; round < 2; round++) {
+      line.unreachableTargets.put("south DETAILS", true);
+      submit(SOUTH, new NoticeRequest.Retime(orlan, round == 0 ? 60 : -60, null));
+      line.waitUntil(
+          () -> conflict(NORTH, orlan).certainty() == Certainty.POSSIBLE, "North is in doubt");
+      line.advanceClockMinutes(1);
+      awaitSound(NORTH, ItemKind.CONFLICT);
+      acknowledge(NORTH, ItemKind.CONFLICT);
+
+      line.unreachableTargets.clear();
+      awaitComparison(orlan);
+      awaitBoth(orlan, Conflict::arranged);
+      assertThat(items(NORTH)).extracting(ListedItem::kind).doesNotContain(ItemKind.CONFLICT);
+    }
+  }
+
+  private DeclarationBuilder broadRoute(String start) {
+    var now = line.clock.instant().truncatedTo(ChronoUnit.MINUTES);
+    var route =
+        new NoticeRequest.Route(
+            List.of(start, "47.2 N 6.3 E"),
+            "FL150",
+            null,
+            null,
+            now.plus(20, ChronoUnit.MINUTES).toString(),
+            now.plus(30, ChronoUnit.MINUTES).toString(),
+            null);
+    return NoticeRequest.Declare.builder("transit").label("HAWK2").route(route).broad(true);
   }
 
   private void shiftOutOfTheConflictAndBack(int floor, int ceiling, int start, int end) {
