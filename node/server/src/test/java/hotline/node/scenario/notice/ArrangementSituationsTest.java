@@ -35,6 +35,7 @@ import hotline.api.view.Certainty;
 import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Terms;
 import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
@@ -83,6 +84,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void delayThatClearsTheConflictAndIsUndoneKeepsIt() {
     arrangeLevels();
     shiftOutOfTheConflictAndBack(120, 180, 130, 178);
@@ -111,6 +113,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void flightCanPassBetweenTwoOthers() {
     String third = declareForSouth("THIRD", 130, 200, 12, 60);
     arrangeLevels();
@@ -121,6 +124,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void thirdFlightSoundsBesideAnArrangedOne() {
     arrangeLevels();
     String third = declareForSouth("THIRD", 170, 200, 12, 60);
@@ -186,6 +190,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void firstFlightThatIsDelayedBeyondItsTimeEndsIt() {
     agree(SOUTH, orlan, idOf(times(15, 17)));
     submit(NORTH, new NoticeRequest.Retime(hawk, 480, null));
@@ -218,6 +223,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void standbyArrangesNothingAndLeavesTheProposalOpen() {
     String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
     answer(SOUTH, id, AnswerWord.STANDBY, null);
@@ -227,6 +233,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void newFiguresRemindBothRoomsAgain() {
     arrangeLevels();
     PARTIES.forEach(party -> acknowledge(party, ItemKind.ARRANGEMENT_FOR_PILOT));
@@ -242,6 +249,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void declinedNewFiguresLeaveTheOldOnesInEffect() {
     String first = arrangeLevels();
     String second = idOf(levels(SOUTH, orlan, "FL170", "FL130"));
@@ -257,6 +265,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void endSoundsAlthoughTheConflictWasAcknowledgedAndCanBeArrangedAgain() {
     awaitSound(SOUTH, ItemKind.CONFLICT);
     acknowledge(SOUTH, ItemKind.CONFLICT);
@@ -267,6 +276,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void endDuringASuspensionSounds() {
     String id = arrangeLevels();
     submit(NORTH, new StatusRequest.State(PartyState.SUSPENDED, null, null, "Near pass."));
@@ -278,6 +288,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void flightThatReturnsToItsPlanDoesNotReviveIt() {
     arrangeLevels();
     changeState(SOUTH, orlan, NoticeStatus.ACTIVATED);
@@ -293,6 +304,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void nodeThatWasStoppedLearnsOfAnAmendment() throws IOException {
     arrangeLevels();
     line.stop(SOUTH);
@@ -303,6 +315,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void unrecordedEndOutlastsARestart() throws IOException {
     String id = arrangeLevels();
     submit(NORTH, new RecordRequest.Sequencer(false));
@@ -316,6 +329,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void amendmentWhileAProposalWaitsPreventsItsAgreement() {
     String id = idOf(levels(NORTH, orlan, "FL160", "FL150"));
     submit(NORTH, new NoticeRequest.Shift(hawk, -1_000L, 0L, null));
@@ -327,6 +341,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void flightThatIsCancelledAndDeclaredAgainIsNotArranged() {
     arrangeLevels();
     submit(SOUTH, new NoticeRequest.ChangeState(orlan, NoticeStatus.ENDED));
@@ -341,6 +356,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void typedTextThatEndsItMakesTheConflictSound() {
     String text =
         "ARRANGEMENT ENDED: it was agreed too late. Tell your pilot. [" + arrangeLevels() + "]";
@@ -354,6 +370,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void termsThatRaiseTheVerticalMinimumEndIt() throws IOException {
     arrangeLevels();
     var minima = new SeparationTerms(9_260_000, 2_000, 0, 0, 0, 3_000);
@@ -367,6 +384,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void figuresOfABroadFlightDoNotDependOnItsRouteButAChangeOfRouteEndsIt() {
     submit(NORTH, new NoticeRequest.ChangeState(hawk, NoticeStatus.ENDED));
     awaitNoConflict();
@@ -386,6 +404,7 @@ class ArrangementSituationsTest {
   }
 
   @Test
+  @LongTest
   void volumesThatAreWithheldASecondTimeSoundAgain() {
     arrangeLevels();
     for (int round = 0; round < 2; round++) {
