@@ -53,7 +53,8 @@ final class ConflictItems {
 
   /**
    * Returns the reminder to tell a pilot, which is a card once the flight is about to leave. It
-   * sounds for an airborne flight in the room that proposed, which cannot know when the other agrees.
+   * sounds for an airborne flight in the room that proposed, which cannot know when the other
+   * agrees.
    */
   private static Optional<TodoItem> reminderOf(RuleContext context, Conflict conflict) {
     Arrangement arrangement = conflict.arrangement();

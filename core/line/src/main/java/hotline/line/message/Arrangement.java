@@ -59,8 +59,8 @@ public record Arrangement(NoticeRef proposer, NoticeRef addressee, Region region
   }
 
   /**
-   * Returns the last instant at which this arrangement can be agreed. Once a flight should have left
-   * the place, it is too late to tell its pilot.
+   * Returns the last instant at which this arrangement can be agreed. Once a flight should have
+   * left the place, it is too late to tell its pilot.
    *
    * @param proposedUs when the proposal was signed
    */

@@ -136,8 +136,8 @@ public final class OpenMessages {
 
   /**
    * Returns whether a routine message about an arrangement is settled. Its conflict shows the
-   * outcome, so only another party's proposal can be open, and only until it lapses. The
-   * conflict does not show a remark that accompanies an AFFIRM, so that answer is listed as usual.
+   * outcome, so only another party's proposal can be open, and only until it lapses. The conflict
+   * does not show a remark that accompanies an AFFIRM, so that answer is listed as usual.
    */
   private boolean isLeftToItsConflict(MessageStatus message) {
     MessageMeaning meaning = MessageMeaning.aboutArrangement(message.body()).orElse(null);

@@ -6,11 +6,11 @@ import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ConflictArea;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
 import hotline.line.notice.Notice;
-import hotline.line.body.NoticeState;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
@@ -72,7 +72,8 @@ final class ArrangementVerifier {
       throws IOException {
     Set<EntityId> airborne = mustWait(arrangement, nowUs()) ? airborneOf(own, other) : Set.of();
     var question =
-        new Question(arrangement, versionsOf(own.versionRef(), other.versionRef(), terms), airborne);
+        new Question(
+            arrangement, versionsOf(own.versionRef(), other.versionRef(), terms), airborne);
     Optional<Optional<EndReason>> cached = Optional.ofNullable(verdicts.get(question));
     if (cached.isPresent()) {
       return cached.get();
@@ -131,7 +132,9 @@ final class ArrangementVerifier {
                 .map(_ -> EndReason.DOES_NOT_FIT));
   }
 
-  /** Returns whether an arrangement would hold if this party's flight took off with these volumes. */
+  /**
+   * Returns whether an arrangement would hold if this party's flight took off with these volumes.
+   */
   boolean holdsAfterRetiming(
       Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
       throws IOException {
@@ -139,7 +142,8 @@ final class ArrangementVerifier {
     boolean isEarly = mustWait(arrangement, Math.max(nowUs(), span.startUs()));
     var ours = new ArrangementCheck.Flight(own.entity(), retimed, span, isEarly);
     // The caller has found that the other flight keeps to the arrangement.
-    ArrangementCheck.Flight theirs = toFlight(other, disclosedVolumes(other.versionRef()), Set.of());
+    ArrangementCheck.Flight theirs =
+        toFlight(other, disclosedVolumes(other.versionRef()), Set.of());
     return ConflictArea.of(retimed, theirs.volumes(), terms.minima())
         .map(area -> toCheck(ours, theirs, area, terms))
         .filter(check -> findBreak(arrangement, check).isEmpty())
@@ -202,8 +206,11 @@ final class ArrangementVerifier {
   }
 
   private static ArrangementCheck.Flight toFlight(
- Notice notice, List<ExactVolume> volumes, Set<EntityId> airborne) {
+      Notice notice, List<ExactVolume> volumes, Set<EntityId> airborne) {
     return new ArrangementCheck.Flight(
-        notice.entity(), volumes, new TimeInterval(notice.startUs(), notice.endUs()), airborne.contains(notice.entity()));
+        notice.entity(),
+        volumes,
+        new TimeInterval(notice.startUs(), notice.endUs()),
+        airborne.contains(notice.entity()));
   }
 }

@@ -11,20 +11,20 @@ import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.query.TodoApi.ListedItem;
 import hotline.api.request.ArrangementRequest;
 import hotline.api.request.ArrangementRequest.Step;
+import hotline.api.request.DeclarationBuilder;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.request.TermsRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ArrangementViews.ArrangementForm;
 import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessageKind;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
-import hotline.api.request.DeclarationBuilder;
-import hotline.api.request.TermsRequest;
-import hotline.api.view.Certainty;
 import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Terms;
 import hotline.testkit.GateTest;
@@ -409,5 +409,4 @@ class ArrangementSituationsTest extends ArrangementScenario {
     var flight = flights.blockNotice("ORLAN1", WEST_POSITION, floor, ceiling, start, end);
     submit(SOUTH, flight.toBuilder().entity(orlan).build());
   }
-
 }
