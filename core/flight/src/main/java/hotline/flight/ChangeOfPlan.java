@@ -97,6 +97,57 @@ public record ChangeOfPlan(
         .toList();
   }
 
+  /**
+   * Returns the further volumes for a sortie whose level changes. Its legs have the change at one
+   * point, but with a wide margin of time the aircraft may begin it far before or after that point.
+   *
+   * @param level the new level
+   * @param bufferUs the margin of time for which the legs themselves allow
+   */
+  public List<ExactVolume> levelChangeWithinMargin(Sortie next, Heights level, long bufferUs) {
+    long marginUs = next.assumptions().timeMarginUs();
+    List<ExactVolume> present = during(earlier, fromUs, fromUs + REACTION_US);
+    if (marginUs <= bufferUs || present.isEmpty()) {
+      return List.of();
+    }
+    Heights from = presentHeights(present, null);
+    long arrivalUs = new Climb(from, next.assumptions().slowestFeetPerMinute(), level).arrivalUs();
+    return during(next.volumes(), fromUs, arrivalUs).stream()
+        .map(each ->
+            block(
+                each.volume().footprint(),
+                from.including(level, datumMarginFeet),
+                Math.max(fromUs, each.occupiedTimes().startUs()),
+                Math.min(arrivalUs + 2 * marginUs, each.occupiedTimes().endUs())))
+        .toList();
+  }
+
+  /**
+   * Returns the way of an earlier change that has yet to begin, at the levels of the new plan.
+   *
+   * @param appended the volumes that earlier changes have added to the old plan
+   */
+  public List<ExactVolume> pendingWayOn(FlownRoute next, List<ExactVolume> appended) {
+    List<Footprint> declared = footprintsOf(next.volumes());
+    List<ExactVolume> way =
+        during(appended, nowUs, Long.MAX_VALUE).stream()
+            .filter(each -> !declared.contains(each.volume().footprint()))
+            .toList();
+    if (!during(way, nowUs, nowUs + REACTION_US).isEmpty()) {
+      return List.of();
+    }
+    List<ExactVolume> blocks = new ArrayList<>();
+    for (ExactVolume each : way) {
+      TimeInterval times = each.volume().times();
+      List<ExactVolume> meanwhile = during(next.volumes(), times.startUs(), times.endUs());
+      if (!meanwhile.isEmpty()) {
+        blocks.add(
+            block(each.volume().footprint(), hullOf(meanwhile), times.startUs(), times.endUs()));
+      }
+    }
+    return blocks;
+  }
+
   /** Returns the old volumes between a time and the pilot's reaction that the new plan lacks. */
   private List<ExactVolume> missingFrom(FlownRoute next, long sinceUs) {
     long reactedUs = fromUs + REACTION_US;

@@ -1,5 +1,6 @@
 package hotline.node.service.notice;
 
+import hotline.airspace.TimeInterval;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.NoticeStatus;
 import hotline.flight.FlightDelay;
@@ -47,6 +48,8 @@ final class Activations {
   private final Map<EntityId, Reports> reportsByFlight =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
   private final Map<NoticeRef, Boolean> isDelayedByVersion =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
+  private final Map<NoticeRef, Long> widenedUsByVersion =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
 
   Activations(FlightHistory history) {
@@ -98,12 +101,45 @@ final class Activations {
       return Timing.DECLARED;
     }
     long latestUs = Micros.fromInstant(report.signed()) - flight.startUs();
+    if (latestUs > doubtUs) {
+      latestUs = Math.max(0, latestUs - widenedSinceUs(report, flight, terms));
+    }
     long earliestUs = latestUs - doubtUs;
     long bufferUs = terms.separation().bufferTimeUs();
     boolean isOffItsTime =
         Math.abs(latestUs) <= FlightDelay.DELAY_MAX_US
             && (earliestUs > bufferUs || (latestUs < -bufferUs && !isDelayedSince(report, flight)));
     return isOffItsTime ? Timing.ofReport(earliestUs, latestUs) : Timing.DECLARED;
+  }
+
+  /**
+   * Returns how much earlier a flight begins because of the amendments since a report that were not
+   * shifts. A change in flight can widen the margin of time, which does not make the aircraft late.
+   */
+  private long widenedSinceUs(FlightEvent report, Notice flight, Terms terms) throws IOException {
+    if (flight.version() <= report.version()) {
+      return 0;
+    }
+    Long known = widenedUsByVersion.get(flight.versionRef());
+    if (known == null) {
+      long sumUs = 0;
+      TimeInterval later = new Extents(flight.extents()).times();
+      for (TimeInterval earlier :
+          history.versionsBefore(flight.versionRef(), flight.index()).stream()
+              .limit(flight.version() - report.version())
+              .map(each -> new Extents(each.extents()).times())
+              .toList()) {
+        long startUs = earlier.startUs() - later.startUs();
+        long endUs = earlier.endUs() - later.endUs();
+        if (startUs > 0 && Math.abs(startUs - endUs) > terms.granularity().timeUs()) {
+          sumUs += startUs;
+        }
+        later = earlier;
+      }
+      known = sumUs;
+      widenedUsByVersion.put(flight.versionRef(), known);
+    }
+    return known;
   }
 
   /**

@@ -129,6 +129,10 @@ public final class AsFlownAmendments {
             shift.entity(),
             shift.version(),
             current -> {
+              Optional<Reply> refusal = planning.refusalIfChangeIsUndeclared(current);
+              if (refusal.isPresent()) {
+                return refusal.get();
+              }
               FlightAirspace earlier = notices.ownAirspace(current.versionRef());
               FlightAirspace next = change.apply(earlier).orElse(null);
               if (next == null) {

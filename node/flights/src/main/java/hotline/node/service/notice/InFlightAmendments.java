@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.input.SortieText;
 import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -12,7 +13,9 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
 import hotline.flight.Itinerary;
+import hotline.flight.Sortie;
 import hotline.flight.TerrainCheck;
+import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -42,13 +45,15 @@ public final class InFlightAmendments {
    * @param atUs when the pilot begins it
    * @param amends whether other parties see it
    * @param instruction null if the pilot has nothing to do
+   * @param assumption what the change assumes against the plan, or an empty sentence
    */
   public record Option(
       long atUs,
       FlightAirspace airspace,
       boolean amends,
       NoticeRequest.@Nullable Route entered,
-      @Nullable Instruction instruction) {}
+      @Nullable Instruction instruction,
+      Sentence assumption) {}
 
   private final SigningContext context;
   private final PrivateStore store;
@@ -85,27 +90,30 @@ public final class InFlightAmendments {
     FlightAirspace latest = latestAirspaceOf(flight);
     if (request.change() == FlightChange.DECLARE
         && flown.latestVersionOf(flight).version() > flight.version()) {
-      return new Option(atUs, latest, true, null, null);
+      return new Option(atUs, latest, true, null, null, Sentence.EMPTY);
     }
     if (latest.flown().sortie() == null) {
       throw new BadInput("change.no-legs");
     }
     MeasuredDelays.Delay measured = flown.measurements().byFlight().get(flight.entity());
+    if (measured != null && Math.abs(measured.us()) > FlightDelay.DELAY_MAX_US) {
+      throw new BadInput("change.far-off-time");
+    }
     Itinerary.Progress progress =
         measured != null && measured.isSeen() && measured.route().equals(latest.flown())
             ? measured.progress()
             : null;
     FlownRoute real = asFlown(flight, latest, progress, terms);
-    SortieChange.Result changed =
+    var change =
         new SortieChange(
-                request,
-                Objects.requireNonNull(real.sortie()),
-                progress == null ? 0 : progress.leg(),
-                nowUs,
-                atUs,
-                context.bandReader(),
-                terms)
-            .apply();
+            request,
+            Objects.requireNonNull(real.sortie()),
+            progress == null ? 0 : progress.leg(),
+            nowUs,
+            atUs,
+            context.bandReader(),
+            terms);
+    SortieChange.Result changed = change.apply();
     // The old plan includes the way of an earlier change, which the aircraft may still be flying.
     FlownRoute earlier = FlownRoute.of(changed.flown()).followedBy(latest.flown().appended());
     FlownRoute next = FlownRoute.of(changed.next());
@@ -113,13 +121,22 @@ public final class InFlightAmendments {
     if (!flown.isAirborne(flight)) {
       throw new BadInput("change.not-flying");
     }
-    List<ExactVolume> way =
-        isOnGround
-            ? List.of()
-            : flown
-                .changeOf(flight, earlier.volumes(), atUs, terms)
-                .orElseThrow(() -> new BadInput("change.not-flying"))
-                .additionsTo(next, changed.turnsFrom());
+    List<ExactVolume> way = new ArrayList<>();
+    if (!isOnGround) {
+      ChangeOfPlan moment =
+          flown
+              .changeOf(flight, earlier.volumes(), atUs, terms)
+              .orElseThrow(() -> new BadInput("change.not-flying"));
+      way.addAll(moment.additionsTo(next, changed.turnsFrom()));
+      change
+          .newLevel()
+          .ifPresent(level -> {
+            way.addAll(
+                moment.levelChangeWithinMargin(
+                    changed.next(), level, terms.separation().bufferTimeUs()));
+            way.addAll(moment.pendingWayOn(next, latest.flown().appended()));
+          });
+    }
     FlightAirspace airspace =
         recorded.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
     FlightReader.requireAllowedCount(airspace, terms);
@@ -128,7 +145,8 @@ public final class InFlightAmendments {
         airspace,
         !airspace.declared().equals(recorded.declared()),
         changed.entered(),
-        changed.instruction());
+        changed.instruction(),
+        change.assumption());
   }
 
   /**
@@ -137,17 +155,14 @@ public final class InFlightAmendments {
   private FlownRoute asFlown(
       Notice flight, FlightAirspace airspace, Itinerary.@Nullable Progress progress, Terms terms) {
     FlownRoute route = airspace.flown();
-    long delayUs =
-        progress == null
-            ? flown.timingOn(flight.entity(), route, terms).earliestUs()
-            : FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
+    if (progress == null) {
+      return covering(route, flown.timingOn(flight.entity(), route, terms), terms);
+    }
+    long delayUs = FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
     FlightAirspace shifted = FlightAirspace.exact(route.shifted(delayUs).orElse(route));
-    int stay =
-        progress == null
-            ? 0
-            : Objects.requireNonNull(route.sortie()).airborneStays().indexOf(progress.leg()) + 1;
+    int stay = Objects.requireNonNull(route.sortie()).airborneStays().indexOf(progress.leg()) + 1;
     long overUs =
-        stay == 0 || progress == null
+        stay == 0
             ? 0
             : Micros.fromInstant(context.clock().instant())
                 + ChangeOfPlan.REACTION_US / 2
@@ -155,10 +170,27 @@ public final class InFlightAmendments {
                     .legs()
                     .get(progress.leg())
                     .endUs();
-    return (progress != null && progress.overstayUs() > 0
+    return (progress.overstayUs() > 0
             ? shifted.withLongerStay(stay, overUs).orElse(shifted)
             : shifted)
         .flown();
+  }
+
+  /**
+   * Returns a sortie that covers every delay of a timing. An aircraft that was reported early may
+   * have left later, so the sortie is shifted to the middle of that range, with a wider margin.
+   */
+  private FlownRoute covering(FlownRoute route, Timing timing, Terms terms) {
+    long halfUs = (timing.latestUs() - timing.earliestUs()) / 2;
+    FlownRoute shifted = route.shifted(timing.earliestUs() + halfUs).orElse(route);
+    if (halfUs == 0) {
+      return shifted;
+    }
+    Sortie sortie = Objects.requireNonNull(shifted.sortie());
+    var steps = new SortieSteps(sortie, context.inputReader());
+    steps.options.put(
+        SortieText.Item.MARGIN, SortieSteps.format(sortie.assumptions().timeMarginUs() + halfUs));
+    return FlownRoute.of(steps.build(context.bandReader(), terms));
   }
 
   /**
@@ -169,6 +201,7 @@ public final class InFlightAmendments {
     FlightAirspace present = notices.ownAirspace(flight.versionRef());
     List<Sentence> cautions = new ArrayList<>(remarksOn(flight, option.airspace, terms));
     cautions.removeAll(remarksOn(flight, present, terms));
+    cautions.add(option.assumption);
     Instruction instruction = option.instruction;
     boolean isNewGround =
         instruction != null

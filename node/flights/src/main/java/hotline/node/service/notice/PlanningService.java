@@ -159,6 +159,17 @@ public final class PlanningService {
     };
   }
 
+  /**
+   * Refuses to shift the recorded version of a flight that has since been changed in flight,
+   * because the result would replace that change.
+   */
+  Optional<Reply> refusalIfChangeIsUndeclared(Notice current) {
+    return store.flightChanges().of(current.entity()).version() > current.version()
+        ? Optional.of(
+            Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("change.declare-first")))
+        : Optional.empty();
+  }
+
   static NoticeRef nextVersionRef(Notice current) {
     return new NoticeRef(current.entity(), current.version() + 1);
   }
@@ -462,6 +473,10 @@ public final class PlanningService {
       Terms terms,
       boolean planned,
       Function<NoticeBody, Reply> submitter) {
+    Optional<Reply> refusal = refusalIfChangeIsUndeclared(current);
+    if (refusal.isPresent()) {
+      return refusal.get();
+    }
     FlightReader.requireAllowedCount(moved, terms);
     return declare(
         nextVersionRef(current),

@@ -23,6 +23,7 @@ import hotline.node.own.FlightChangeStore.Instruction;
 import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.node.service.notice.SortieSteps.Step;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +74,8 @@ final class SortieChange {
   private final SortieSteps edited;
   private final List<Step> steps;
   private Sortie flown;
+  private @Nullable Heights newLevel;
+  private Sentence assumption = Sentence.EMPTY;
 
   /**
    * Prepares a change.
@@ -97,6 +100,16 @@ final class SortieChange {
     this.terms = terms;
     edited = new SortieSteps(flown, bands.input());
     steps = edited.steps;
+  }
+
+  /** Returns the heights to which {@link #apply} has changed the level, if it has. */
+  Optional<Heights> newLevel() {
+    return Optional.ofNullable(newLevel);
+  }
+
+  /** Returns what {@link #apply} has assumed against the plan, or an empty sentence. */
+  Sentence assumption() {
+    return assumption;
   }
 
   Result apply() {
@@ -129,6 +142,7 @@ final class SortieChange {
     IntStream.rangeClosed(first, last).forEach(i -> steps.set(i, steps.get(i).at(level)));
     Resumption resumes = resumptionAfter(last, level);
     Sortie next = buildWithRoomToLand(first);
+    newLevel = first == 0 ? null : next.changes().get(first - 1).to();
     return result(next, null, level, directionOf(next, first), "", resumes);
   }
 
@@ -386,6 +400,9 @@ final class SortieChange {
   /** Lengthens the stay of the old plan, so that it has the aircraft there at the given time. */
   private void keepInStayUntil(int stay, long untilUs) {
     Sortie.Leg leg = flown.legs().get(stay);
+    if (leg.endUs() + flown.assumptions().timeMarginUs() < nowUs) {
+      assumption = Sentence.of("change.caution.still-there", steps.get(stay).place());
+    }
     if (leg.endUs() < untilUs) {
       steps.set(stay, steps.get(stay).lasting(untilUs - leg.startUs()));
       flown = edited.build(bands, terms);
