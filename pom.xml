@@ -43,6 +43,7 @@
     <module>node/exchange</module>
     <module>node/services</module>
     <module>node/flights</module>
+    <module>node/imports</module>
     <module>node/watch</module>
     <module>node/incidents</module>
     <module>node/server</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-exchange</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-services</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-flights</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-imports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-watch</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-incidents</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-server</artifactId><version>${project.version}</version></dependency>

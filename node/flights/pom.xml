@@ -9,14 +9,13 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hotline-flights</artifactId>
-  <description>Declares, imports, checks and plans a party's own flights, and stores what is private about them.</description>
+  <description>Declares, checks and plans a party's own flights, and stores what is private about them.</description>
 
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-exchange</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-services</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-flight</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-spreadsheet</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

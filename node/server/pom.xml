@@ -20,6 +20,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-exchange</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-services</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-flights</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-imports</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-watch</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-incidents</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId></dependency>
