@@ -48,6 +48,8 @@ final class CommandOverview {
         status       Shows, suspends or restores the line.
         notice       Declares and changes flights.
         conflict     Lists and resolves conflicts between flights.
+        arrangement  Agrees with another party how two flights pass.
+        point        Manages this party's own named points.
         stick        Carries statements on a removable medium.
 
       Follow live traffic:
