@@ -3,11 +3,14 @@ package hotline.node.scenario.notice;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.AgreedMinima;
+import hotline.airspace.Extent;
 import hotline.airspace.Minima;
+import hotline.flight.KnownTraffic;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.Terms;
+import hotline.node.service.notice.TrafficCollector;
 import hotline.testkit.LongTest;
 import hotline.testkit.MutantLoader;
 import java.io.IOException;
@@ -71,6 +74,11 @@ class SeparationMutantsTest {
    */
   public static final class Faults {
     private Faults() {}
+
+    public static KnownTraffic trafficWithoutOwnFlights(
+        TrafficCollector collector, List<Extent> reach, Terms terms) {
+      return collector.within(reach, terms).withoutOwnFlights();
+    }
 
     public static long verticalMinimumLessTenFeet(Minima minima) {
       return minima.verticalFeet() - 10;
