@@ -57,8 +57,7 @@ class FlownDayTest {
             "the failing seeds; all failures are printed, and the first is %s",
             reports.stream().limit(1).toList())
         .isEmpty();
-    assertThat(counts)
-        .containsKeys("loss: shown", "option: shown as clear", "press: Ready", "press: LEVEL, NOW");
+    assertThat(counts).containsKeys("loss: shown", "option: shown as clear", "press: Ready");
   }
 
   private static FlownDay play(long seed) {

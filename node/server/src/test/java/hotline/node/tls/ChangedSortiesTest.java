@@ -206,7 +206,10 @@ class ChangedSortiesTest {
     var _ = line.press(NORTH, new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.WAIT, null));
     int leavesS =
         (int)
-            (Objects.requireNonNull(line.api(NORTH).notices().enteredFlight(hawk, 2).orElseThrow().sortie()).legs().stream()
+            (Objects.requireNonNull(
+                        line.api(NORTH).notices().enteredFlight(hawk, 2).orElseThrow().sortie())
+                    .legs()
+                    .stream()
                     .filter(each -> each.span().start().isAfter(line.at(2_000)))
                     .findFirst()
                     .orElseThrow()

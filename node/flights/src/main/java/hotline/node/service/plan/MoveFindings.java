@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says what one flight meets after each of the planner's moves, and applies the planner's policy: a
- * move may keep a finding, but must create none. This class is not thread-safe.
+ * move must create no finding, and may keep one only if the planner can judge that it gets no
+ * worse. It cannot for another party's flight, if either flight is off its time. This class is not
+ * thread-safe.
  */
 final class MoveFindings {
   private final MovableFlight flight;
@@ -38,7 +40,7 @@ final class MoveFindings {
    *
    * @param clearedByUs the time by which a move is applied
    * @param spreadUs the largest change of time
-   * @param endsAll whether a move must also end the present findings with flights
+   * @param endsAll whether a move must also end the present findings with this party's flights
    */
   MoveFindings(
       MovableFlight flight,
@@ -52,7 +54,9 @@ final class MoveFindings {
     this.spreadUs = spreadUs;
     mustEnd =
         each ->
-            each.kind() == Kind.HELD || each.kind() == Kind.UNKNOWN || (endsAll && isEndable(each));
+            each.kind() == Kind.HELD
+                || each.kind() == Kind.UNKNOWN
+                || (isEndable(each) && (endsAll || each.kind() == Kind.OTHER_FLIGHT));
     tableTimings =
         traffic
             .ownFlights()
