@@ -97,7 +97,7 @@ final class DayMoves {
     if (!check.free() && alternative != null && day.random.nextBoolean()) {
       return DayPress.of(
               button + " the alternative: " + alternative.words(), flight, alternative.notice())
-          .clearExceptOf(mentionedIn(alternative.words()));
+          .clearExceptOf(mentionedIn(check.summary()));
     }
     DayPress press = DayPress.of(button + " after Check: " + check.summary(), flight, request);
     // The member "free" says nothing about the party's own flights, so the text must name them.
