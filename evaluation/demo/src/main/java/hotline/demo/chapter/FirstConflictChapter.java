@@ -1,5 +1,6 @@
 package hotline.demo.chapter;
 
+import hotline.traffic.RecordedTrack;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.casebook.guide.Caption;
@@ -38,7 +39,7 @@ public final class FirstConflictChapter implements Chapter {
   private FlightViews.@Nullable Conflict foundConflict;
   private long declaredFloor;
   private long proposedFeet;
-  private int northAircraft;
+  private @Nullable RecordedTrack northFlight;
   private int amendmentCount;
   private int remainingConflictCount = -1;
 
@@ -90,7 +91,8 @@ public final class FirstConflictChapter implements Chapter {
     DemoEncounter flights =
         DemoEncounter.of(SwissHours.read(), "LDM118", "RYR248Z", TIME_TO_LOSS)
             .lowered(0, NORTH_CALLSIGN, SOUTH_CALLSIGN);
-    northAircraft = sky.add(flights.north());
+    // North's aircraft appears after its move, because an aircraft that is seen needs six minutes for such a climb.
+    northFlight = flights.north();
     sky.add(flights.south());
     // The party that declares later must move.
     String south = NoticesChapter.declareOne(demo, demo.south(), flights.south());
@@ -119,6 +121,7 @@ public final class FirstConflictChapter implements Chapter {
   }
 
   private void showMove(DemoContext demo, long feet) {
+    int northAircraft = sky.add(Objects.requireNonNull(northFlight));
     // The visitor may have resolved the conflict in another way.
     String title =
         feet == 0
