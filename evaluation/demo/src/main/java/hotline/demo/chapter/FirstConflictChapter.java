@@ -1,6 +1,5 @@
 package hotline.demo.chapter;
 
-import hotline.traffic.RecordedTrack;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.casebook.guide.Caption;
@@ -15,6 +14,7 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import hotline.demo.stage.RoomElements;
 import hotline.demo.stage.SwissHours;
+import hotline.traffic.RecordedTrack;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -91,7 +91,8 @@ public final class FirstConflictChapter implements Chapter {
     DemoEncounter flights =
         DemoEncounter.of(SwissHours.read(), "LDM118", "RYR248Z", TIME_TO_LOSS)
             .lowered(0, NORTH_CALLSIGN, SOUTH_CALLSIGN);
-    // North's aircraft appears after its move, because an aircraft that is seen needs six minutes for such a climb.
+    // North's aircraft appears after its move, because an aircraft that is seen needs six minutes
+    // for such a climb.
     northFlight = flights.north();
     sky.add(flights.south());
     // The party that declares later must move.

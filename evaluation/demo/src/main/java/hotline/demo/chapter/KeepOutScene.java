@@ -45,8 +45,11 @@ final class KeepOutScene {
   /** The aircraft is a fast jet, so that the visitor sees it pass the ceiling. */
   private static final int CLIMB_RATE_FPM = 6_000;
 
-  /** The aircraft reaches the edge of the area about three minutes before its centre. */
-  private static final Duration TIME_TO_CENTRE = Duration.ofMinutes(5);
+  /**
+   * The aircraft reaches the edge of the area about three minutes before its centre, and its climb
+   * is declared for five minutes.
+   */
+  private static final Duration TIME_TO_CENTRE = Duration.ofMinutes(11);
 
   private static final Duration WAITING_TIME = Duration.ofMinutes(20);
 
