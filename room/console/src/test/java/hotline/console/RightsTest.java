@@ -57,7 +57,7 @@ class RightsTest {
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
       officer supervisor: notices notices/** strips/* disputes import import/* points points/* stick
-      officer supervisor: plan plan/*/apply plan/*/unable pilot-instructions/confirm
+      officer supervisor: plan plan/*/apply plan/*/unable pilot-instructions/confirm conflicts/*/arrangement arrangements/*/*
       officer supervisor: third-parties/*/reach relays waiting-items/*/seen
       officer supervisor: watch/*/take watch/*/handover
       officer supervisor administrator: connectors/*/test

@@ -58,6 +58,10 @@ class RequestBooleansTest {
           "notices/{id}/lock time",
           "notices/{id}/retime followers",
           "notices/{id}/shift onlyIfClear",
+          "notices/{id}/change laterLegs",
+          "notices/{id}/lock stays",
+          "notices/{id}/reschedule partial",
+          "plan moveStays",
           "plan twiceAsFar",
           "watch/{post}/take read");
 

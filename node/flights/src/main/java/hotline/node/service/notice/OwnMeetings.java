@@ -17,8 +17,10 @@ import hotline.node.service.common.StatementService;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Lists the conflicts between this party's own flights, at their declared and real times, and lets
@@ -74,11 +76,22 @@ public final class OwnMeetings {
                 .read(state -> state.notices().findLive(flight))
                 .filter(flown::isAirborne)
                 .isPresent();
+    // The flight that begins earlier is named first, so that the order does not depend on random
+    // ids.
+    List<EntityId> pair =
+        Stream.of(meeting.first(), meeting.second())
+            .sorted(
+                Comparator.comparingLong(flight ->
+                    context
+                        .read(state -> state.notices().findLive(flight))
+                        .map(Notice::startUs)
+                        .orElse(0L)))
+            .toList();
     return new OwnMeeting(
-        meeting.first().hex(),
-        UndeclaredFlights.displayName(store, meeting.first()),
-        meeting.second().hex(),
-        UndeclaredFlights.displayName(store, meeting.second()),
+        pair.getFirst().hex(),
+        UndeclaredFlights.displayName(store, pair.getFirst()),
+        pair.getLast().hex(),
+        UndeclaredFlights.displayName(store, pair.getLast()),
         Micros.toInstant(meeting.times().startUs()),
         Micros.toInstant(meeting.times().endUs()),
         isFlying.test(meeting.first()) || isFlying.test(meeting.second()),
