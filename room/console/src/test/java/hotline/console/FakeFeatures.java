@@ -329,7 +329,9 @@ public abstract class FakeFeatures
 
   @Override
   public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
-    return Optional.empty();
+    return Optional.of(
+        new ArrangementViews.ArrangementDraft(
+            SampleArrangements.region(), null, null, null, null, false));
   }
 
   @Override

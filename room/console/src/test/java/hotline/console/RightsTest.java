@@ -196,7 +196,9 @@ class RightsTest {
         List.of(
             new BoundaryViews.CrossingCount(
                 "rhine", "The Rhine", "south", "north", 0, 0, 0, false, null, null, List.of()));
+    line.conflicts.set(0, SampleArrangements.proposedConflict());
     List<String> pages = new ArrayList<>(PAGE_PATHS);
+    pages.add("/arrange/" + line.conflicts.getFirst().reference());
     line.messages(100).forEach(each -> pages.add("/messages/" + each.id()));
     line.notices(true).forEach(each -> pages.add("/notices/" + each.entity()));
     line.alerts(true).forEach(each -> pages.add("/alerts/" + each.number()));

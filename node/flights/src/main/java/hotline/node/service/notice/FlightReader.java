@@ -63,7 +63,7 @@ final class FlightReader {
       FlightAirspace airspace =
           keepingLegs(airspaceOf(request, parsed.route(), amended, terms), amended);
       List<ExactVolume> way =
-          amended == null || airspace.hasLostRoute()
+          amended == null || airspace.hasLostRoute() || restates(amended, airspace)
               ? List.of()
               : flown.additionsTo(amended, airspace.flown(), terms);
       if (amended != null && !way.isEmpty()) {
@@ -85,6 +85,13 @@ final class FlightReader {
     } catch (IllegalArgumentException e) {
       throw new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  /**
+   * An amendment that leaves the route as it is gives the pilot no new plan, and so no way to it.
+   */
+  private boolean restates(Notice amended, FlightAirspace next) throws IOException {
+    return store.ownAirspace(amended.versionRef()).flown().volumes().equals(next.flown().volumes());
   }
 
   /** Returns an amended flight with its way. A broad one keeps the blocks that it had. */
