@@ -35,7 +35,7 @@ class TakeOffBrowserTest {
         north.pressButton("RLF21 take-off check", "Take off at").awaitText("#todo", "RLF21 waits");
         ready(north, "RLF22").awaitText("#todo", "Go now at FL170").screenshot("ready-level");
         north.pressButton("RLF22 take-off check", "Now at FL170");
-        north.awaitText("#todo", "your level is amended").screenshot("ready-phrase");
+        north.awaitText("#todo", "maintain flight level").screenshot("ready-phrase");
         ready(north, "RLF23").awaitText("#todo", "No move found").screenshot("ready-no-move");
         ready(north, "RLF24").awaitText("#todo", "No known conflict").screenshot("ready-clear");
         ready(north, "RLF25").awaitText("body", "more than an hour").screenshot("ready-amend");
