@@ -51,7 +51,7 @@ final class ResponseComparison {
           """
           index size confirmedSize outcomesSize root outcomesRoot entries sequence enrolled revoked
           suspendedAt restoredAt way url expires page medianMs p90Ms startsInSeconds leadSeconds
-          notes warnings outlines
+          notes warnings cautions outlines
           """
               .strip()
               .split("\\s+"));
