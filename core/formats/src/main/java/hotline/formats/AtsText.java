@@ -82,7 +82,7 @@ final class AtsText {
     return start.find() ? start.start() : -1;
   }
 
-  /** Divides a normalised text, or throws {@link BadInput} if it has too many messages. */
+  /** Splits a normalised text into parts, or throws {@link BadInput} for too many messages. */
   static List<Part> split(String text) {
     List<MatchResult> starts =
         START.matcher(withLatinLookalikes(text)).results().limit(RouteFile.ITEMS_MAX + 1).toList();

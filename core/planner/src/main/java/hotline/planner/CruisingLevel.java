@@ -33,7 +33,7 @@ public record CruisingLevel(long feet, Direction direction) {
   /** The level above which cruising levels are 2,000 ft apart. */
   private static final long RVSM_CEILING_FEET = 41_000;
 
-  /** The shortest leg that a path can have. */
+  /** The minimum duration of one leg of a path. */
   private static final long LEG_DURATION_MIN_US = 60_000_000;
 
   /**

@@ -88,7 +88,7 @@ final class DayFlight {
     return isDeclared() && !isIn(NoticeStatus.ENDED);
   }
 
-  /** Returns whether a screen could use the given text for this flight. */
+  /** Returns whether a text is the id, the reference or the label of this flight. */
   boolean hasName(String name) {
     return isDeclared()
         && (name.equals(id()) || name.equals(notice().reference()) || name.equals(label()));

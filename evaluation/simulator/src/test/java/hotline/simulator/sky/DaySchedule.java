@@ -68,7 +68,7 @@ final class DaySchedule {
     OVER
   }
 
-  /** A place, level and time that a flight is to pass, and its track there. */
+  /** The point through which a new flight is routed, with its level, time and bearing there. */
   private record Target(DayPlace place, int feet, double second, double bearing) {}
 
   /** A route, and how long after its take-off it passes its target. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Activations {
   private static final int CACHED_FLIGHTS_MAX = 10_000;
 
-  /** How long before the start of a flight the search begins. */
+  /** How far before a flight's start the record is searched for its activation. */
   private static final Duration SEARCHED_BEFORE_START = Duration.ofHours(2);
 
   /** How long after the start of its first volume a flight usually takes off. */
