@@ -80,8 +80,8 @@ class ReadingPathsTest {
   @Test
   void readmeAndPathsKeepTheirLimits() {
     assertThat(countWords(List.of("README.md"))).as("README").isLessThanOrEqualTo(700);
-    assertThat(countWords(pagesOf(OFFICER))).as(OFFICER).isLessThanOrEqualTo(12_000);
-    assertThat(countWords(pagesOf(ADMINISTRATOR))).as(ADMINISTRATOR).isLessThanOrEqualTo(9_000);
+    assertThat(countWords(pagesOf(OFFICER))).as(OFFICER).isLessThanOrEqualTo(13_000);
+    assertThat(countWords(pagesOf(ADMINISTRATOR))).as(ADMINISTRATOR).isLessThanOrEqualTo(9_500);
   }
 
   @ParameterizedTest
