@@ -41,6 +41,8 @@ public final class JoinedFiles {
               "call.css",
               "side-view.css",
               "board.css",
+              "board-panel.css",
+              "import.css",
               "sortie.css"),
           FRAME_SCRIPTS,
           List.of("text.js", "navigate.js", "sound.js", "call-audio.js", "call-test.js", "call.js"),

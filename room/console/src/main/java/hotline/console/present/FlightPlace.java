@@ -83,25 +83,28 @@ final class FlightPlace {
   }
 
   private static Sentence describeCentre(PageContext page, FlightViews.Volume volume) {
-    List<Long> corners = volume.outlineLatLngNanodegrees();
-    S2LatLng centre =
-        centreOf(
-            IntStream.range(0, corners.size() / 2)
-                .mapToObj(i -> toPoint(corners.get(2 * i), corners.get(2 * i + 1)))
-                .toList());
+    S2LatLng centre = centreOf(volume);
     return page.describePosition(
         nanodegrees(centre.latDegrees()), nanodegrees(centre.lngDegrees()));
+  }
+
+  static S2LatLng centreOf(FlightViews.Volume volume) {
+    List<Long> corners = volume.outlineLatLngNanodegrees();
+    return centreOf(
+        IntStream.range(0, corners.size() / 2)
+            .mapToObj(i -> toPoint(corners.get(2 * i), corners.get(2 * i + 1)))
+            .toList());
   }
 
   private static S2LatLng centreOf(List<S2Point> points) {
     return new S2LatLng(points.stream().reduce((one, other) -> one.add(other)).orElseThrow());
   }
 
-  private static S2Point toPoint(long latNanodegrees, long lngNanodegrees) {
+  static S2Point toPoint(long latNanodegrees, long lngNanodegrees) {
     return S2LatLng.fromDegrees(latNanodegrees / 1e9, lngNanodegrees / 1e9).toPoint();
   }
 
-  private static long nanodegrees(double degrees) {
+  static long nanodegrees(double degrees) {
     return Math.round(degrees * 1e9);
   }
 }
