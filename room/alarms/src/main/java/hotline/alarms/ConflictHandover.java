@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries the acknowledgement of a conflict across an amendment of the other party's flight. That
- * party then has to move, so a conflict that is no worse tells this room nothing new.
+ * party then has to move, so a conflict that is no worse tells this room nothing new. Neither does
+ * one that is distant again because a flight has taken off.
  *
  * <p>This class is not thread-safe.
  */
@@ -27,8 +28,15 @@ final class ConflictHandover {
 
   private final Map<List<String>, Ended> endedByPair = new HashMap<>();
 
-  void onEnded(TodoItem item, Entry entry, long nowNs) {
+  /**
+   * The acknowledgements that have just ended, by the keys that their conflicts have if distant.
+   */
+  private final Map<String, Entry> endedByDistantKey = new HashMap<>();
 
+  void onEnded(TodoItem item, Entry entry, long nowNs) {
+    if (item.subject() instanceof Conflict conflict) {
+      endedByDistantKey.put(ConflictItems.keyOf(conflict, ConflictDeadline.Urgency.DISTANT), entry);
+    }
     if (item.subject() instanceof Conflict conflict && conflict.certainty() == Certainty.EXACT) {
       endedByPair.put(
           pairOf(conflict), new Ended(conflict, urgencyOf(item, conflict), entry, nowNs));
@@ -37,6 +45,10 @@ final class ConflictHandover {
 
   /** Forgets the conflicts that have been absent, because a danger that returns sounds again. */
   void retainPresent(List<TodoItem> items, long nowNs) {
+    endedByDistantKey
+        .keySet()
+        .removeIf(key ->
+            items.stream().noneMatch(item -> item.canBeAcknowledged() && item.key().equals(key)));
     endedByPair
         .entrySet()
         .removeIf(each ->
@@ -58,6 +70,10 @@ final class ConflictHandover {
   @Nullable Entry resume(TodoItem item) {
     if (!(item.subject() instanceof Conflict conflict)) {
       return null;
+    }
+    Entry relaxed = endedByDistantKey.remove(item.key());
+    if (relaxed != null) {
+      return relaxed;
     }
     Ended ended = find(item, conflict);
     return ended != null

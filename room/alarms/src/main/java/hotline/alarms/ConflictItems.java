@@ -1,5 +1,6 @@
 package hotline.alarms;
 
+import hotline.alarms.ConflictDeadline.Urgency;
 import hotline.api.RecordUnavailableException;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.IfRecordOpen;
@@ -15,6 +16,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.NoticeStatus;
 import hotline.text.Sentence;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +25,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,6 +33,9 @@ import java.util.stream.Collectors;
 /**
  * Creates the to-do items for conflicts between declared flights. There can be hundreds, so only
  * the most pressing ones become cards.
+ *
+ * <p>A conflict sounds when its {@link ConflictDeadline} is imminent, and when the other room has
+ * answered UNABLE or has news of an arrangement. It never sounds merely because it is new.
  */
 final class ConflictItems {
   private static final int CARDS_MAX = 2;
@@ -40,11 +46,15 @@ final class ConflictItems {
     boolean restoring = isRestoring(context);
     Map<String, Sentence> titlesByFlight = new HashMap<>();
     List<TodoItem> items = new ArrayList<>();
-    for (Conflict each : context.api().conflicts().conflicts(false)) {
+    List<Conflict> conflicts = context.api().conflicts().conflicts(false);
+    Map<String, Instant> takeOffs =
+        conflicts.isEmpty() ? Map.of() : context.api().flightAttention().nextTakeOffs();
+    for (Conflict each : conflicts) {
       if (each.overlapEnd().isAfter(context.now())) {
         Sentence title =
             titlesByFlight.computeIfAbsent(each.ownEntity(), _ -> title(context, each));
-        items.add(toItem(context, each, title, restoring));
+        items.add(
+            toItem(each, ConflictDeadline.of(each, takeOffs, context.now()), title, restoring));
         reminderOf(context, each).ifPresent(items::add);
       }
     }
@@ -104,35 +114,36 @@ final class ConflictItems {
   }
 
   private static TodoItem toItem(
-      RuleContext context, Conflict conflict, Sentence title, boolean restoring) {
-    boolean soon = TodoSection.isImminent(conflict.overlapStart(), context.now());
-    Optional<String> news = arrangementNews(conflict);
+      Conflict conflict, ConflictDeadline deadline, Sentence title, boolean restoring) {
     boolean asksForMove =
         !conflict.arranged()
             && !conflict.quiet()
-            && (soon || conflict.toBeAnsweredHere() || conflict.offersMoveToThisParty());
+            && (deadline.needsThisRoom() || conflict.offersMoveToThisParty());
     boolean due =
-        (asksForMove || news.isPresent())
+        (asksForMove || arrangementNews(conflict).isPresent())
             && !(restoring && conflict.certainty() == Certainty.POSSIBLE);
-    String stage = conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name();
-    TodoSection distant = isForThisParty(conflict) ? TodoSection.LATER : TodoSection.WAITING;
-    TodoSection section = soon || conflict.awaitsOurAgreement() ? TodoSection.NEXT : distant;
+    TodoSection section =
+        deadline.urgency() != Urgency.DISTANT || conflict.awaitsOurAgreement()
+            ? TodoSection.NEXT
+            : TodoSection.LATER;
     return TodoItem.of(
             due ? ItemKind.CONFLICT : ItemKind.DISTANT_CONFLICT,
-            "conflict:"
-                + conflict.reference()
-                + "-"
-                + stage
-                + "-"
-                + conflict.overlapStart()
-                + "-"
-                + soon
-                + news.orElse(""),
+            keyOf(conflict, deadline.needsThisRoom() ? deadline.urgency() : Urgency.DISTANT),
             conflict,
             title)
-        .withTime(conflict.overlapStart())
+        .withTime(deadline.at(), deadline.milestone())
         .withStatement(conflict.conflictMessageIdForThisParty())
         .inSection(conflict.arranged() && !due ? TodoSection.ARRANGED : section);
+  }
+
+  static String keyOf(Conflict conflict, Urgency urgency) {
+    return "conflict:%s-%s-%s-%s%s"
+        .formatted(
+            conflict.reference(),
+            conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name(),
+            conflict.overlapStart(),
+            urgency.token,
+            arrangementNews(conflict).orElse(""));
   }
 
   /**
@@ -209,27 +220,51 @@ final class ConflictItems {
   }
 
   /**
-   * Moves the first conflicts of a sorted list that sound, or that this party must resolve soon, to
-   * the section of the cards. A flight has at most one card, which is the conflict that sounds.
+   * Moves the conflicts with the least time left to the section of the cards, if they sound or have
+   * to be decided soon. Those that concern only the other room come last. A flight has at most one
+   * card, which is the conflict that sounds.
    */
   static List<TodoItem> withMostPressingAsCards(List<TodoItem> items, Instant now) {
     Set<String> soundingFlights =
         items.stream()
             .filter(item -> item.isConflict() && item.sounds())
-            .map(item -> item.subjectAs(Conflict.class).ownEntity())
+            .map(ConflictItems::flightOf)
             .collect(Collectors.toSet());
-    List<TodoItem> result = new ArrayList<>();
     Set<String> flightsWithCards = new HashSet<>();
-    for (TodoItem item : items) {
-      boolean card =
-          flightsWithCards.size() < CARDS_MAX
-              && item.subject() instanceof Conflict conflict
-              && (soundingFlights.contains(conflict.ownEntity())
-                  ? item.sounds()
-                  : item.section(now) == TodoSection.NEXT && isForThisParty(conflict))
-              && flightsWithCards.add(conflict.ownEntity());
-      result.add(card ? item.inSection(TodoSection.ACT_NOW) : item);
+    Set<String> cardKeys = new HashSet<>();
+    List<TodoItem> candidates =
+        items.stream()
+            .filter(item ->
+                item.isConflict()
+                    && (soundingFlights.contains(flightOf(item))
+                        ? item.sounds()
+                        : item.section(now) == TodoSection.NEXT))
+            .sorted(
+                Comparator.comparing((TodoItem item) -> !concernsThisRoom(item))
+                    .thenComparing(item -> timeLeft(item, now))
+                    .thenComparing(item -> item.subjectAs(Conflict.class).overlapStart()))
+            .toList();
+    for (TodoItem item : candidates) {
+      if (cardKeys.size() < CARDS_MAX && flightsWithCards.add(flightOf(item))) {
+        cardKeys.add(item.key());
+      }
     }
-    return result;
+    return items.stream()
+        .map(item -> cardKeys.contains(item.key()) ? item.inSection(TodoSection.ACT_NOW) : item)
+        .toList();
+  }
+
+  /** Returns zero for a late flight however late it is, because it may leave at any moment. */
+  private static Duration timeLeft(TodoItem item, Instant now) {
+    Duration left = Duration.between(now, Objects.requireNonNull(item.time()));
+    return left.isNegative() ? Duration.ZERO : left;
+  }
+
+  private static boolean concernsThisRoom(TodoItem item) {
+    return item.kind() == ItemKind.CONFLICT || isForThisParty(item.subjectAs(Conflict.class));
+  }
+
+  private static String flightOf(TodoItem item) {
+    return item.subjectAs(Conflict.class).ownEntity();
   }
 }

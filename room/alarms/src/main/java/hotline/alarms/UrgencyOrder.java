@@ -4,6 +4,7 @@ import hotline.api.alarm.Severity;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.Rank;
+import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.traffic.BackstopFinding;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.TrafficViews.Alert;
@@ -41,7 +42,8 @@ public final class UrgencyOrder {
           .thenComparing(item -> item.kind() != ItemKind.LATE_FLIGHT)
           // An officer has just asked for this answer, and a pilot is waiting for it.
           .thenComparing(item -> item.kind() != ItemKind.TAKE_OFF_CHECK)
-          .thenComparing(TodoItem::time, EARLIEST_FIRST);
+          .thenComparing(TodoItem::time, EARLIEST_FIRST)
+          .thenComparing(UrgencyOrder::conflictStartOf, EARLIEST_FIRST);
 
   private UrgencyOrder() {}
 
@@ -68,6 +70,10 @@ public final class UrgencyOrder {
       return Rank.STOP;
     }
     return item.rank() == Rank.STANDING && item.sounds() ? Rank.DUE : item.rank();
+  }
+
+  private static @Nullable Instant conflictStartOf(TodoItem item) {
+    return item.subject() instanceof Conflict conflict ? conflict.overlapStart() : null;
   }
 
   private static @Nullable Instant closestApproachOf(TodoItem item) {

@@ -40,6 +40,7 @@ import hotline.api.view.traffic.UnreliableTraffic;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,6 +170,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   }
 
   public final List<TakeOffApi.TakeOff> takeOffs = new CopyOnWriteArrayList<>();
+  public final Map<String, Instant> nextTakeOffs = new HashMap<>();
 
   @Override
   public PrivateStateApi privateStates() {
@@ -198,6 +200,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   @Override
   public FlightAttentionApi flightAttention() {
     return new FlightAttentionApi() {
+      @Override
+      public Map<String, Instant> nextTakeOffs() {
+        return Map.copyOf(nextTakeOffs);
+      }
+
       @Override
       public List<OffPlanFlight> offPlanFlights() {
         return List.copyOf(offPlanFlights);

@@ -279,6 +279,20 @@ class ChangedSortiesTest {
   }
 
   @Test
+  void secondTakeOffOfALateTurnAroundBecomesImminentAtItsRealTime() {
+    leaves(TURN_AROUND, 1_200);
+    line.advanceTo(2_000);
+    assertThat(line.api(NORTH).flightAttention().nextTakeOffs()).doesNotContainKey(hawk);
+
+    line.advanceTo(2_800);
+    assertThat(line.api(NORTH).flightAttention().nextTakeOffs()).containsKey(hawk);
+    assertThat(line.api(SOUTH).flightAttention().nextTakeOffs()).doesNotContainKey(hawk);
+
+    line.advanceTo(3_100);
+    assertThat(line.api(NORTH).flightAttention().nextTakeOffs()).doesNotContainKey(hawk);
+  }
+
+  @Test
   void secondTakeOffIsCheckedAfterTheDeclaredEnd() {
     leaves(TURN_AROUND, PLANNED_S);
     var _ = line.declare(SOUTH, line.crossing("CROW1", 25, "FL100", 3_900));

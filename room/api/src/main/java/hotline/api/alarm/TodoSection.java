@@ -8,7 +8,7 @@ import java.util.Locale;
 public enum TodoSection {
   /** Items that need a person now. */
   ACT_NOW,
-  /** Conflicts that begin within 15 minutes. */
+  /** Take-offs that are due, and conflicts that have to be decided, within 15 minutes. */
   NEXT,
 
   /** Conflicts for which the officers have agreed how the flights pass. */

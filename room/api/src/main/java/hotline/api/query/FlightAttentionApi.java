@@ -7,6 +7,7 @@ import hotline.api.view.traffic.FlightCoverage;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,14 @@ public interface FlightAttentionApi {
    * the route.
    */
   List<BroadViews.StateDue> broadFlightsDue();
+
+  /**
+   * Returns, by the id of its flight, each take-off that is imminent or up to an hour overdue. This
+   * party's exact flights have their real times, including those after a stop on the ground. Every
+   * other flight has the start that the record shows, until it is activated. That includes this
+   * party's broad flights, because acting at the time of the route would reveal that time.
+   */
+  Map<String, Instant> nextTakeOffs();
 
   /** Returns which of the active flights have an aircraft that is checked for separation. */
   @Query(

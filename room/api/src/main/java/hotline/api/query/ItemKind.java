@@ -133,7 +133,7 @@ public enum ItemKind {
       UNSEEN,
       ACKNOWLEDGEMENT),
 
-  /** A conflict that is imminent, or that this party has been asked to resolve. */
+  /** A conflict that has to be decided soon, or about which the other room has written. */
   CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** Any other conflict, including an arranged one, and one in which only the margins overlap. */
   DISTANT_CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MINOR, QUIET, CAUSE_GONE),

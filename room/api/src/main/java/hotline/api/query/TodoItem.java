@@ -52,6 +52,7 @@ public record TodoItem(
    * @param raised when the item began. If its rule does not know, the list supplies the time at
    *     which it first contained the item.
    * @param time the deadline or start to which its timer counts
+   * @param milestone what happens at that time, if the item's kind does not decide that
    * @param party the party whose message, call, flight or suspension it is
    * @param statementId the id by which a handover refers to it
    * @param flood the flood that it summarises
@@ -62,12 +63,19 @@ public record TodoItem(
   public record Facts(
       @Nullable Instant raised,
       @Nullable Instant time,
+      @Nullable Milestone milestone,
       @Nullable String party,
       @Nullable String statementId,
       @Nullable Flood flood,
       @Nullable TodoSection section,
       @Nullable String cause,
       List<TodoItem> parts) {}
+
+  /** The take-off before which a conflict has to be decided. */
+  public enum Milestone {
+    OUR_TAKE_OFF,
+    THEIR_TAKE_OFF
+  }
 
   /** The degrees of urgency, in order. */
   public enum Rank {
@@ -99,7 +107,7 @@ public record TodoItem(
   /** Creates an item with the rank, severity and state that its kind states. */
   public static TodoItem of(ItemKind kind, String key, @Nullable Object subject, Sentence title) {
 
-    Facts none = new Facts(null, null, null, null, null, null, null, List.of());
+    Facts none = new Facts(null, null, null, null, null, null, null, null, List.of());
     return new TodoItem(
         kind,
         key,
@@ -140,6 +148,7 @@ public record TodoItem(
         new Facts(
             next,
             facts.time,
+            facts.milestone,
             facts.party,
             facts.statementId,
             facts.flood,
@@ -149,10 +158,15 @@ public record TodoItem(
   }
 
   public TodoItem withTime(@Nullable Instant next) {
+    return withTime(next, null);
+  }
+
+  public TodoItem withTime(@Nullable Instant next, @Nullable Milestone milestone) {
     return withFacts(
         new Facts(
             facts.raised,
             next,
+            milestone,
             facts.party,
             facts.statementId,
             facts.flood,
@@ -166,6 +180,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             next,
             facts.statementId,
             facts.flood,
@@ -179,6 +194,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             facts.party,
             next,
             facts.flood,
@@ -192,6 +208,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             facts.party,
             facts.statementId,
             next,
@@ -205,6 +222,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             facts.party,
             facts.statementId,
             facts.flood,
@@ -223,6 +241,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             facts.party,
             facts.statementId,
             facts.flood,
@@ -237,6 +256,7 @@ public record TodoItem(
         new Facts(
             facts.raised,
             facts.time,
+            facts.milestone,
             facts.party,
             facts.statementId,
             facts.flood,

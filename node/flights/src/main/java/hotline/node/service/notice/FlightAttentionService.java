@@ -16,9 +16,11 @@ import hotline.node.service.common.ViewContext;
 import hotline.record.statement.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -34,6 +36,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
   private final UntimelyFlightViews untimelyFlights;
   private final LateFlights lateFlights;
   private final OwnMeetings ownMeetings;
+  private final NextTakeOffs nextTakeOffs;
   private final Supplier<FlightCoverage> coverage;
 
   public FlightAttentionService(
@@ -50,6 +53,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
     this.privateStore = privateStore;
     this.undeclaredFlights = undeclaredFlights;
     untimelyFlights = new UntimelyFlightViews(context, privateStore, coverage);
+    nextTakeOffs = new NextTakeOffs(context, privateStore, lateFlights.flown());
   }
 
   /**
@@ -79,6 +83,11 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<OwnMeeting> ownMeetings() {
     return ownMeetings.list();
+  }
+
+  @Override
+  public Map<String, Instant> nextTakeOffs() {
+    return nextTakeOffs.list();
   }
 
   @Override

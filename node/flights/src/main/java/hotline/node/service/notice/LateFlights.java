@@ -77,6 +77,10 @@ public final class LateFlights {
     return known.flights;
   }
 
+  FlownFlights flown() {
+    return flown;
+  }
+
   private Result find(MeasuredDelays.Snapshot delays, Terms terms) {
     Map<NoticeRef, Set<Object>> warnings = new HashMap<>();
     List<LateFlight> offers =

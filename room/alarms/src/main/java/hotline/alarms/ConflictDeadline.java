@@ -1,0 +1,65 @@
+package hotline.alarms;
+
+import hotline.api.alarm.TodoSection;
+import hotline.api.query.TodoItem.Milestone;
+import hotline.api.view.Certainty;
+import hotline.api.view.FlightViews.Conflict;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When a conflict has to be decided: before either flight takes off, because a flight is easiest to
+ * move on the ground, and at the latest before the conflict begins.
+ *
+ * @param milestone whose take-off it is, or null for the start of the conflict
+ * @param needsThisRoom whether the deadline is imminent, and this room has to act. It need not when
+ *     only the other party's flight is about to leave, and that party has to move it.
+ */
+record ConflictDeadline(
+    Instant at, @Nullable Milestone milestone, Urgency urgency, boolean needsThisRoom) {
+
+  /** How close a conflict is. It is a part of the item's key, so each step sounds once. */
+  enum Urgency {
+    DISTANT("false"),
+    /** A flight is about to take off, long before the conflict. */
+    TAKE_OFF("take-off"),
+    /**
+     * The conflict is about to begin, or will be by the time of an imminent take-off, which then
+     * needs no sound of its own.
+     */
+    START("true");
+
+    /** The text in the key, under which acknowledgements are stored. */
+    final String token;
+
+    Urgency(String token) {
+      this.token = token;
+    }
+  }
+
+  /** Returns the deadline of a conflict, given the imminent take-offs by the ids of the flights. */
+  static ConflictDeadline of(Conflict conflict, Map<String, Instant> takeOffs, Instant now) {
+    Instant start = conflict.overlapStart();
+    boolean isSoon = TodoSection.isImminent(start, now);
+    // Two flights that are still being compared, as after every amendment, usually prove clear.
+    boolean isFound = conflict.certainty() == Certainty.EXACT || conflict.messageId() != null;
+    Instant ours = isFound ? takeOffs.get(conflict.ownEntity()) : null;
+    Instant theirs = isFound ? takeOffs.get(conflict.otherEntity()) : null;
+    Instant takeOff =
+        Stream.concat(Stream.ofNullable(ours), Stream.ofNullable(theirs))
+            .filter(start::isAfter)
+            .min(Comparator.comparing((Instant each) -> each.isAfter(now) ? each : now))
+            .orElse(null);
+    if (takeOff == null || conflict.arranged() || !start.isAfter(now)) {
+      return new ConflictDeadline(start, null, isSoon ? Urgency.START : Urgency.DISTANT, isSoon);
+    }
+    return new ConflictDeadline(
+        takeOff,
+        takeOff.equals(ours) ? Milestone.OUR_TAKE_OFF : Milestone.THEIR_TAKE_OFF,
+        isSoon || TodoSection.isImminent(start, takeOff) ? Urgency.START : Urgency.TAKE_OFF,
+        isSoon || ours != null || ConflictItems.isForThisParty(conflict));
+  }
+}

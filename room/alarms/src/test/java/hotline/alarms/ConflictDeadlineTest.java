@@ -1,0 +1,164 @@
+package hotline.alarms;
+
+import static hotline.alarms.ScriptedApi.NOW;
+import static hotline.alarms.ScriptedApi.sample;
+import static hotline.alarms.ScriptedApi.with;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.alarm.TodoSection;
+import hotline.api.query.TodoApi;
+import hotline.api.query.TodoItem;
+import hotline.api.query.TodoItem.Milestone;
+import hotline.api.request.TodoRequest;
+import hotline.api.view.ArrangementViews.Arrangement;
+import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.Certainty;
+import hotline.api.view.ConflictState;
+import hotline.api.view.FlightViews.Conflict;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the time left to decide a conflict sets its place in the list, and its sound. */
+class ConflictDeadlineTest {
+  private final ScriptedApi node = new ScriptedApi();
+  private Instant now = NOW;
+  private final TodoService todo =
+      new TodoService(
+          node.api(),
+          new AcknowledgedItems(List.of(), _ -> {}),
+          Runnable::run,
+          () -> now,
+          () -> 0,
+          wait -> wait);
+
+  private static Instant minute(int minutes) {
+    return NOW.plusSeconds(60L * minutes);
+  }
+
+  /** Returns a conflict of our flight, in which North has been asked to move. */
+  private static Conflict conflict(String flight, int startMinute) {
+    return sample(
+        Conflict.class,
+        "reference",
+        flight + startMinute,
+        "ownEntity",
+        flight,
+        "otherEntity",
+        "theirs" + startMinute,
+        "otherParty",
+        "south",
+        "toMove",
+        "north",
+        "toBeAnsweredHere",
+        true,
+        "certainty",
+        Certainty.EXACT,
+        "state",
+        ConflictState.OPEN,
+        "overlapStart",
+        minute(startMinute),
+        "overlapEnd",
+        minute(startMinute + 5));
+  }
+
+  private static Conflict forSouth(Conflict conflict) {
+    return with(conflict, "toMove", "south", "toBeAnsweredHere", false);
+  }
+
+  private List<TodoItem> read(Map<String, Instant> takeOffs, Conflict... conflicts) {
+    node.answers.put("conflicts", List.of(conflicts));
+    node.answers.put("nextTakeOffs", takeOffs);
+    return todo.readList(TodoApi.Patience.LONG).items().stream()
+        .filter(TodoItem::isConflict)
+        .toList();
+  }
+
+  /** Returns the section of a single conflict, and acknowledges it if it sounds. */
+  private String step(int minutes, Map<String, Instant> takeOffs, Conflict conflict) {
+    now = minute(minutes);
+    TodoItem item = read(takeOffs, conflict).getFirst();
+    if (item.sounds()) {
+      var _ = todo.acknowledge(new TodoRequest.AcknowledgeItems(List.of(item.key()), "ops", "Ann"));
+    }
+    return item.section(now) + (item.sounds() ? " sounds" : "");
+  }
+
+  @Test
+  void conflictSoundsBeforeTheTakeOffAndBeforeItBeginsButNotBecauseItIsNew() {
+    Conflict conflict = conflict("A", 420);
+    var leaving = Map.of("A", minute(60));
+
+    assertThat(step(0, Map.of(), conflict)).isEqualTo("LATER");
+    assertThat(step(45, leaving, conflict)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(57, leaving, conflict)).as("acknowledged").isEqualTo("ACT_NOW");
+    assertThat(step(80, leaving, conflict)).as("late on the ground").isEqualTo("ACT_NOW");
+    assertThat(step(81, Map.of(), conflict)).as("airborne").isEqualTo("LATER");
+    assertThat(step(404, Map.of(), conflict)).isEqualTo("LATER");
+    assertThat(step(405, Map.of(), conflict)).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void conflictSoonAfterTheTakeOffSoundsOnce() {
+    Conflict conflict = conflict("A", 25);
+    var leaving = Map.of("A", minute(15));
+
+    assertThat(step(0, leaving, conflict)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(11, leaving, conflict)).isEqualTo("ACT_NOW");
+    assertThat(step(16, Map.of(), conflict)).isEqualTo("ACT_NOW");
+  }
+
+  @Test
+  void otherPartysTakeOffSoundsOnlyInTheRoomThatHasToMove() {
+    var leaving = Map.of("theirs300", minute(10));
+
+    assertThat(step(0, leaving, forSouth(conflict("B", 300)))).isEqualTo("ACT_NOW");
+    assertThat(step(0, leaving, conflict("A", 300))).isEqualTo("ACT_NOW sounds");
+    assertThat(read(leaving, conflict("A", 300)).getFirst().facts())
+        .returns(minute(10), TodoItem.Facts::time)
+        .returns(Milestone.THEIR_TAKE_OFF, TodoItem.Facts::milestone);
+    assertThat(step(0, Map.of("B", minute(10)), forSouth(conflict("B", 300))))
+        .as("our own flight cannot leave")
+        .isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void answerUnableSoundsAtOnceAndNotAgainWhenTheFlightHasLeft() {
+    Conflict offered = with(forSouth(conflict("A", 420)), "state", ConflictState.UNABLE);
+
+    assertThat(step(0, Map.of(), offered)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(1, Map.of(), offered)).isEqualTo("LATER");
+    assertThat(step(45, Map.of("A", minute(60)), offered)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(61, Map.of(), offered)).isEqualTo("LATER");
+    assertThat(step(405, Map.of(), offered)).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void takeOffIsIgnoredForAnArrangedConflictAndWhileFlightsAreBeingCompared() {
+    var leaving = Map.of("A", minute(5));
+    var agreed = sample(Arrangement.class, "state", ArrangementState.AGREED);
+    Conflict possible = with(conflict("A", 90), "certainty", Certainty.POSSIBLE);
+
+    assertThat(step(0, leaving, with(conflict("A", 90), "arrangement", agreed)))
+        .isEqualTo("ARRANGED");
+    assertThat(step(0, leaving, possible)).isEqualTo("LATER");
+    assertThat(step(0, leaving, with(possible, "messageId", "m"))).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void cardsGoToTheFlightsWithTheLeastTimeLeft() {
+    var leaving = Map.of("A", minute(14), "B", minute(3), "theirs200", minute(1));
+
+    assertThat(
+            read(
+                leaving,
+                conflict("A", 40),
+                conflict("B", 400),
+                conflict("C", 9),
+                forSouth(conflict("D", 200))))
+        .filteredOn(each -> each.section(now) == TodoSection.ACT_NOW)
+        .extracting(each -> each.subjectAs(Conflict.class).ownEntity())
+        .containsExactly("B", "C");
+  }
+}
