@@ -163,7 +163,7 @@ class KeepOutBrowserTest {
     north.screenshot("keep-out-changed");
     north.pressButton("Keep-out", "WILCO").awaitText("#todo .todo-rows", TITLE);
     assertThat(north.locateAll("#todo [data-key^=keep-out]").count()).isOne();
-    north.awaitText("#todo .todo-rows", "until start").screenshot("keep-out-quiet");
+    north.awaitText("#todo .todo-rows .left", "in ").screenshot("keep-out-quiet");
     south
         .navigateTo("/keep-out")
         .fillField(

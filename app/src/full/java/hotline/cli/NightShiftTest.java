@@ -151,7 +151,7 @@ class NightShiftTest {
     north
         .awaitTitles(northTitle)
         .awaitText("#todo", "EAGLE1")
-        .awaitText("#todo .left", "until start")
+        .awaitText("#todo .left", " min")
         .awaitSound(true);
 
     var _ = awaitJson(line.southData, "conflict list", all -> all.get(0).hasNonNull("messageId"));

@@ -7,13 +7,13 @@
 @if(flight.stage() == TakeOffStage.CHANGE_NOT_RECORDED)
   @template.takeoff.untold(page, flight)
 @elseif(answer != null && flight.stage() == TakeOffStage.CHANGE_CHECKED)
-  <p class="take-off-answer" role="status">${page.localise(answer.headline())}</p>
+  <p class="take-off-answer" role="status" data-flight="${flight.name()}">${page.localise(answer.headline())}</p>
   @for(var reason : answer.reasons())<p>${page.localise(reason)}</p>@endfor
   <p class="note">${page.text("change.note", answer.checked())}</p>
   @template.takeoff.options(page, flight.entity(), answer)
 @elseif(answer != null)
   !{boolean canLeave = answer.result() == TakeOffResult.NO_KNOWN_CONFLICT || answer.result() == TakeOffResult.ARRANGED;}
-  <p class="take-off-answer" role="status">${page.localise(answer.headline())}</p>
+  <p class="take-off-answer" role="status" data-flight="${flight.name()}">${page.localise(answer.headline())}</p>
   @for(var reason : answer.reasons())<p>${page.localise(reason)}</p>@endfor
   <p class="note">${page.text("take-off.note", answer.checked(), flight.planned())}</p>
   @template.takeoff.options(page, flight.entity(), answer)

@@ -44,7 +44,8 @@
         body = @`<p>${page.text("todo.no-scripts")}</p>`)
   </noscript>
 </section>
-<%-- This stands below the list, so that it is always in view and covers no card. --%>
+<%-- These stand below the list, so that they are always in view and cover no card. ready-answers.js fills the first. --%>
+<div id="ready-answers"></div>
 <div class="item local p3" id="sound-off">
   <h3>${page.text("todo.sound-off")}</h3>
   <p>${page.text("todo.sound-off.why")}</p>

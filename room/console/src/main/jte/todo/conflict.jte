@@ -24,13 +24,12 @@
     @endif
   </p>
   !{var text = new hotline.console.conflict.ConflictText(page, conflict);}
-  <dl class="facts whole">
-    @template.part.fact(page.text("field.where"), text.place())
-    @template.part.fact(page.text("field.level"), text.levels())
-    @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
-      @template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))
-    @endif
-  </dl>
+  <p>
+    ${text.levels()} · ${Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now())} · ${text.place()}
+  </p>
+  @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
+    <dl class="facts whole">@template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))</dl>
+  @endif
   @if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
   @if(asksFirst)@template.sideview.ask(page, profile, "btn", unable)@endif
   @if(profile != null && movable)

@@ -1,4 +1,4 @@
-<%-- One section of the list. The conflicts that it does not list share its last row. --%>
+<%-- One section of the list. The conflicts that it does not list share one row. --%>
 @import hotline.console.page.AlarmShapes
 @import hotline.console.page.Format
 @import hotline.api.alarm.TodoSection
@@ -8,6 +8,14 @@
 @param hotline.console.todo.TodoLayout.Section section
 !{var kind = section.kind();}
 !{boolean cards = kind == TodoSection.ACT_NOW;}
+!{gg.jte.Content counted = @`
+  @if(section.countedConflicts() > 0)
+    <li class="item p4 counted conflicts" data-key="counted">
+      <h3><a href="/flights">${page.text("todo.conflicts.more", section.countedConflicts())}</a></h3>
+      @if(kind != TodoSection.ARRANGED)<a href="/plan">${page.text("todo.conflicts.plan")}</a>@endif
+    </li>
+  @endif
+`;}
 <section id="${kind.elementId()}">
   <h2>
     @if(kind == TodoSection.WAITING)
@@ -18,6 +26,7 @@
     <span>${section.size()}</span>
   </h2>
   <ol class="${cards ? "todo-cards" : "todo-rows"}">
+    @if(kind == TodoSection.LATER)${counted}@endif
     @for(var card : section.cards())${hotline.console.todo.ItemCard.render(page, list, card, cards, layout.pinOf(card))}@endfor
     @if(section.countedAlerts() > 0)
       <li class="item p4 counted" data-key="silent-alerts">
@@ -25,12 +34,6 @@
         <h3><a href="/traffic#ta">${page.text("todo.traffic.silent", section.countedAlerts())}</a></h3>
       </li>
     @endif
-    @if(section.countedConflicts() > 0)
-      <li class="item p4 counted" data-key="counted">
-        <span class="shape">${AlarmShapes.renderShape("p4")}</span>
-        <h3><a href="/flights">${page.text(kind == TodoSection.NEXT || kind == TodoSection.ARRANGED ? "todo.conflicts.more" : "todo.conflicts.later", section.countedConflicts())}</a></h3>
-        @if(kind != TodoSection.WAITING && kind != TodoSection.ARRANGED)<div class="do"><a href="/plan">${page.text("todo.conflicts.plan")}</a></div>@endif
-      </li>
-    @endif
+    @if(kind != TodoSection.LATER)${counted}@endif
   </ol>
 </section>

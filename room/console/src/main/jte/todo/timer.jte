@@ -4,5 +4,5 @@
 @param hotline.api.query.TodoItem item
 !{var label = TimerLabel.of(page, item);}
 !{var time = hotline.console.traffic.PredictedPass.of(item).map(pass -> pass.timeOn(item)).orElse(item.time());}
-@template.message.timer(page, time)
-<small data-after="${page.text(label.keyAfter).toPlainText()}">${page.text(time.isAfter(page.now()) ? label.keyBefore : label.keyAfter)}</small>
+@template.message.timer(page, time, saysIn = label.keyBefore == null)
+<small data-after="${page.text(label.keyAfter).toPlainText()}">@if(!time.isAfter(page.now()))${page.text(label.keyAfter)}@elseif(label.keyBefore != null)${page.text(label.keyBefore)}@endif</small>

@@ -7,6 +7,12 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import hotline.api.query.TakeOffApi.TakeOff;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.query.TakeOffApi.TakeOffStage;
+import hotline.text.Sentence;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,6 +61,51 @@ class ListLayoutBrowserTest extends BrowserTest {
       assertUncovered("#todo [data-pin=danger] .phrase");
       assertUncovered(":is(#todo [data-pin=stop], .alarm-banner) h3");
     }
+  }
+
+  @Test
+  void everyAnswerOfReadyStaysOpenAndItsResultInViewBehindDangers() {
+    receive(61, "WARNING", "Missile test. ".repeat(100));
+    for (int i = 0; i < 5; i++) {
+      var answer =
+          new TakeOffAnswer(
+              i,
+              Samples.NOW,
+              TakeOffResult.WAIT,
+              Sentence.verbatim("Wait " + i),
+              List.of(),
+              List.of(),
+              List.of());
+      line.takeOffs.add(
+          new TakeOff(
+              Samples.entityId(i), "RLF" + i, 1, false, Samples.NOW, TakeOffStage.CHECKED, answer));
+    }
+    line.notifyChange();
+    page.locator("#ready-answers a:text-is('RLF4: Wait 4')").waitFor();
+
+    assertThat(page.locator("#todo .item:not([data-folded]) .take-off-answer").count())
+        .isEqualTo(5);
+    for (int i = 0; i < 5; i++) {
+      String repeated = "#ready-answers a:text-is('RLF%d: Wait %d')".formatted(i, i);
+      assertUncovered(page.locator(repeated).count() > 0 ? repeated : "[data-flight=RLF" + i + "]");
+    }
+    assertUncovered("#todo [data-pin=danger] .phrase");
+    assertAccessible(page, "a list with answers");
+
+    line.takeOffs.clear();
+    line.notifyChange();
+    page.waitForFunction("() => !document.querySelector('#ready-answers a')");
+  }
+
+  @Test
+  void runningTimersKeepTheirUnits() {
+    page.evaluate("document.querySelectorAll('time.runs').forEach(each => each.textContent = '')");
+    page.waitForFunction(
+        "() => [...document.querySelectorAll('time.runs')].every(each => each.textContent)");
+
+    assertThat(page.locator("#todo time.runs").allTextContents())
+        .anyMatch(each -> each.matches("in \\d+ min"))
+        .allMatch(each -> each.matches("(in |\\+)?(\\d+ h )?\\d+ (s|min)"));
   }
 
   @Test

@@ -123,7 +123,7 @@ class AircraftCardTest extends EncounterFixture {
 
     String card = onlyItemWith("NOR1");
     assertThat(text(card))
-        .containsSubsequence("Collision course: NOR1", "01:10", "NOR1, avoiding", "Close pass")
+        .containsSubsequence("Collision course: NOR1", "70 s", "NOR1, avoiding", "Close pass")
         .contains("our flight PATROL1", "not flying as declared");
     assertThat(countOccurrences(card, "class=\"phrase\"")).isOne();
     assertThat(soundingDangers()).hasSize(4);
@@ -171,10 +171,7 @@ class AircraftCardTest extends EncounterFixture {
     dangers.instruction(4);
     assertThat(text(onlyItemWith("PATROL3")))
         .containsSubsequence(
-            "Our NOR3 is about to enter keep-out 4536",
-            "00:40",
-            "PATROL3, stay clear",
-            "Pilot told")
+            "Our NOR3 is about to enter keep-out 4536", "40 s", "PATROL3, stay clear", "Pilot told")
         .doesNotContain("PATROL4");
     assertThat(text(onlyItemWith("PATROL4"))).contains("Tell PATROL4 to keep out");
 

@@ -59,6 +59,7 @@ class CardsTest {
 
   @Test
   void conflictHasOneNameOnItsCardAndOnTheMap() {
+    line.nextTakeOffs.put(Samples.entityId(412), Samples.NOW.plusSeconds(300));
     String name = line.conflicts.getFirst().name();
 
     assertThat(textOf(card("conflict:")))

@@ -22,7 +22,7 @@ class EncounterCardTest extends EncounterFixture {
           alert(number, number == 6 ? MissThreat.COLLISION_COURSE : MissThreat.CLOSE_PASS, false));
     }
     assertThat(worstCard())
-        .contains("Collision course: SWR12AB and 3c6444", "NM / 100 ft", "00:46", "until closest")
+        .contains("Collision course: SWR12AB and 3c6444", "NM / 100 ft", "46 s", "until closest")
         .doesNotContain("11.3 NM");
     assertThat(ConsoleClient.countOccurrences(list(), "class=\"phrase\"")).isOne();
   }

@@ -41,19 +41,18 @@ class ListSectionsTest {
     String list = screen.fetchAlarmFragment();
 
     assertThat(ConsoleClient.countOccurrences(list, "data-key=\"conflict:")).isEqualTo(7);
-    // Of the 300, 31 are imminent and 134 others ask North to move, as does the sample conflict.
+    // Of the 300, 31 are imminent. The others are silent, although half of them ask North to move.
     assertThat(list)
         .containsSubsequence(
             "Act now",
             "STOP from South",
-            "166 conflicts to acknowledge",
+            "31 conflicts to acknowledge",
             "data-key=\"conflict:C-100",
             "Next 15 minutes",
             "24 more conflicts",
-            "Waiting for South",
-            "135 conflicts after",
             "Later",
-            "135 conflicts after");
+            "270 more conflicts",
+            "Plan moves for all");
   }
 
   @Test
@@ -75,7 +74,29 @@ class ListSectionsTest {
     SampleConflicts.add(line, 0, 10);
     String list = screen.fetchAlarmFragment();
     assertThat(ConsoleClient.countOccurrences(list, "class=\"shape conflict\"")).isOne();
-    assertThat(list).contains("7 more conflicts").doesNotContain("to acknowledge");
+    assertThat(list).contains("8 more conflicts of this flight").doesNotContain("to acknowledge");
+  }
+
+  @Test
+  void timerOfAConflictSaysWhatItCountsTo() {
+    FlightViews.Conflict conflict = line.conflicts.getFirst();
+    assertThat(screen.fetchAlarmFragment()).containsSubsequence("todo-later", ">in 17 min<");
+
+    line.nextTakeOffs.put(conflict.otherEntity(), Samples.NOW.plusSeconds(200));
+    assertThat(screen.fetchAlarmFragment())
+        .containsSubsequence("todo-act-now", "\"conflict:", ">3 min<", "to their start");
+
+    line.nextTakeOffs.put(conflict.ownEntity(), Samples.NOW.minusSeconds(240));
+    assertThat(screen.fetchAlarmFragment()).containsSubsequence(">+4 min<", "take-off late");
+  }
+
+  @Test
+  void requestToMoveHasItsButtonOnTheCardAndIsCountedUnderMessages() {
+    line.nextTakeOffs.put(line.conflicts.getFirst().ownEntity(), Samples.NOW.plusSeconds(200));
+
+    assertThat(screen.fetchAlarmFragment())
+        .containsSubsequence("\"conflict:", "value=\"UNABLE\"", "Ask South to move");
+    assertThat(screen.fetchHtml("/messages")).contains("that await your answer: 1");
   }
 
   @Test

@@ -67,7 +67,9 @@ public final class DeliveryProgress {
         steps.add(new Step(name, "done", Format.timeWithoutZone(time, now)));
       } else if (i == 6 && replyBy != null) {
         String shown =
-            late ? Format.elapsedTimer(replyBy, now) : Format.countdownTimer(replyBy, now);
+            late
+                ? Format.elapsedTimer(replyBy, now)
+                : Texts.plainText("format.in", Format.countdownTimer(replyBy, now));
         steps.add(new Step(name, late ? "late" : "wait", shown));
       } else if (i < 3 || (i < 6 && times[i - 1] != null && delivery.answered() == null)) {
         steps.add(new Step(name, "wait", Format.elapsedTimer(delivery.sent(), now)));

@@ -162,14 +162,28 @@ public final class Format {
     return String.format(Locale.ROOT, "%.1f", milliseconds / 1e3);
   }
 
-  /** Formats the elapsed time, as in {@code +00:43}. */
+  /** Formats the elapsed time, as in {@code +43 s}. */
   public static String elapsedTimer(Instant since, Instant now) {
-    return "+" + duration(Duration.between(since, now));
+    return "+" + timerText(Duration.between(since, now));
   }
 
-  /** Formats the remaining time, as in {@code 04:17}. */
+  /** Formats the remaining time, as in {@code 4 min}. */
   public static String countdownTimer(Instant until, Instant now) {
-    return duration(Duration.between(now, until));
+    return timerText(Duration.between(now, until));
+  }
+
+  /**
+   * Formats a duration with its unit, so that it cannot be read as a time of day. The script
+   * node-clock.js has the same rule.
+   */
+  private static String timerText(Duration length) {
+    long seconds = Math.abs(length.toSeconds());
+    if (seconds >= 3_600) {
+      return duration(length);
+    }
+    return seconds < 120
+        ? Texts.plainText("format.seconds", seconds)
+        : Texts.plainText("format.minutes", seconds / 60);
   }
 
   /**

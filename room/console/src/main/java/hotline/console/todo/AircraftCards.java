@@ -170,7 +170,7 @@ final class AircraftCards {
     return strips;
   }
 
-  /** Puts all conflicts of a flight on the card that one of them has. */
+  /** Puts the conflicts of a flight on the card that one of them has, unless they are arranged. */
   private void joinConflicts(List<TodoItem> items) {
     Map<String, Draft> cardsByFlight = new HashMap<>();
     for (TodoItem item : items) {
@@ -181,7 +181,9 @@ final class AircraftCards {
       }
     }
     for (TodoItem item : items) {
-      if (item.subject() instanceof Conflict conflict && !draftsByKey.containsKey(item.key())) {
+      if (item.subject() instanceof Conflict conflict
+          && !draftsByKey.containsKey(item.key())
+          && item.section(page.now()) != TodoSection.ARRANGED) {
         Optional.ofNullable(cardsByFlight.get(conflict.ownEntity()))
             .ifPresent(card -> join(card, item));
       }

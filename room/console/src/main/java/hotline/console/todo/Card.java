@@ -6,6 +6,7 @@ import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.BackstopFinding;
@@ -169,9 +170,14 @@ public record Card(
     return joined.stream().filter(TodoItem::isDanger).count() - lines().size();
   }
 
-  /** Returns the further conflicts of the flight whose conflict gives the title. */
+  /**
+   * Returns the further conflicts of the flight whose conflict gives the title, the earliest first.
+   */
   public List<TodoItem> furtherConflicts() {
-    return joined.stream().filter(TodoItem::isConflict).toList();
+    return joined.stream()
+        .filter(TodoItem::isConflict)
+        .sorted(Comparator.comparing(each -> each.subjectAs(Conflict.class).overlapStart()))
+        .toList();
   }
 
   public List<TodoItem> receivedWarnings() {

@@ -9,12 +9,15 @@ import hotline.api.view.traffic.ProximityViews;
 import hotline.console.message.MessageText;
 import hotline.console.page.PageContext;
 import hotline.console.traffic.PredictedPass;
+import org.jspecify.annotations.Nullable;
 
 /** What the timer of a to-do item measures, before and after its instant. */
 public enum TimerLabel {
   ACKNOWLEDGE("todo.timer.to-acknowledge", "todo.timer.overdue"),
   ANSWER("todo.timer.to-answer", "todo.timer.overdue"),
-  START("todo.timer.to-start", "todo.timer.since-start"),
+  START(null, "todo.timer.since-start"),
+  OUR_TAKE_OFF("todo.timer.to-take-off", "todo.timer.late"),
+  THEIR_TAKE_OFF("todo.timer.to-their-start", "todo.timer.since-their-start"),
   END("todo.timer.to-end", "todo.timer.since-end"),
   ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
   CROSSING("todo.timer.to-line", "todo.timer.since-line"),
@@ -24,15 +27,21 @@ public enum TimerLabel {
   SENT("todo.timer.since-sent", "todo.timer.since-sent"),
   AGE("todo.timer.ago", "todo.timer.ago");
 
-  public final String keyBefore;
+  /** Is null if the timer needs no label, and reads as in "in 17 min". */
+  public final @Nullable String keyBefore;
+
   public final String keyAfter;
 
-  TimerLabel(String keyBefore, String keyAfter) {
+  TimerLabel(@Nullable String keyBefore, String keyAfter) {
     this.keyBefore = keyBefore;
     this.keyAfter = keyAfter;
   }
 
   public static TimerLabel of(PageContext page, TodoItem item) {
+    TodoItem.Milestone milestone = item.facts().milestone();
+    if (milestone != null) {
+      return milestone == TodoItem.Milestone.OUR_TAKE_OFF ? OUR_TAKE_OFF : THEIR_TAKE_OFF;
+    }
     if (item.subject() instanceof Message newest) {
       OpenItems.Flood flood = item.flood();
       MessageText text = new MessageText(page, flood == null ? newest : flood.oldest());

@@ -6,6 +6,7 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.GuidanceApi;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.Views;
 import hotline.console.page.PageContext;
@@ -99,7 +100,8 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
                   ? TodoSection.ACT_NOW
                   : card.section(page.now())));
       List<Card> conflicts = cards.stream().filter(card -> card.item().isConflict()).toList();
-      List<Card> listedConflicts = conflicts.subList(0, listedConflicts(kind, conflicts.size()));
+      List<Card> listedConflicts =
+          oneOfEachFlightFirst(conflicts).subList(0, listedConflicts(kind, conflicts.size()));
       cards.removeIf(card -> card.item().isConflict() && !listedConflicts.contains(card));
       if (kind == TodoSection.ACT_NOW) {
         // F2 acknowledges the first item that sounds, so this one precedes the conflicts' cards.
@@ -119,6 +121,18 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
       }
     }
     return new TodoLayout(sections, listed.size() - shown.size(), pins);
+  }
+
+  /** Reorders conflicts so that those of one flight cannot take all the rows of a section. */
+  private static List<Card> oneOfEachFlightFirst(List<Card> conflicts) {
+    Set<String> flights = new HashSet<>();
+    List<Card> first = new ArrayList<>();
+    List<Card> further = new ArrayList<>();
+    for (Card card : conflicts) {
+      (flights.add(card.item().subjectAs(Conflict.class).ownEntity()) ? first : further).add(card);
+    }
+    first.addAll(further);
+    return first;
   }
 
   /** The danger precedes a STOP, so that no length of another party's text can displace it. */

@@ -139,7 +139,8 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   /**
    * Returns the items that appear beside every page; the page {@code /todo} has the rest. They
    * always include each other party's newest STOP and newest DISTRESS, and every flood. They also
-   * include every conflict, which {@link TodoLayout} limits for each section.
+   * include every answer of <i>Ready</i>, and every conflict, which {@link TodoLayout} limits for
+   * each section.
    */
   public List<TodoItem> sidebarItems() {
     // The sender's clock can have been set back, so the last one to arrive is included as well.
@@ -158,7 +159,11 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
           item.state() == TodoItem.State.UNACCEPTED
               && soundingCountByGroup.merge(item.groupKey(), 1, Integer::sum)
                   <= SIDEBAR_ITEMS_PER_GROUP_MAX;
-      if (first || sounds || item.isConflict() || newest.contains(item.key())) {
+      if (first
+          || sounds
+          || item.isConflict()
+          || item.kind() == ItemKind.TAKE_OFF_CHECK
+          || newest.contains(item.key())) {
         shown.add(item);
       }
     }

@@ -13,8 +13,8 @@ class DeliveryProgressTest {
 
   @Test
   void acknowledgementTimerStopsOnceTheMessageIsAnswered() {
-    assertThat(renderSteps(null)).contains("+02:00");
-    assertThat(renderSteps(SENT_AT.plusSeconds(30))).doesNotContain("+02:00");
+    assertThat(renderSteps(null)).contains("+2 min");
+    assertThat(renderSteps(SENT_AT.plusSeconds(30))).doesNotContain("+2 min");
   }
 
   private static String renderSteps(@Nullable Instant answeredAt) {

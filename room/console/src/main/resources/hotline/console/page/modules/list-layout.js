@@ -1,6 +1,7 @@
 // Fits the to-do list into its column. The cards that the node has marked with data-pin stay at the
 // top while the rest scrolls, and cards for which there is no room are folded into rows. The column
 // grows wider if the phrases for three aircraft would not fit otherwise.
+import { repeatHiddenAnswers } from "./ready-answers.js";
 import { aimedItem } from "./steady-aim.js";
 
 const CARDS = "#todo .todo-cards > .item";
@@ -9,6 +10,7 @@ const HEADINGS =
   "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls";
 const SOUNDING = "[data-state=unaccepted]";
 const CALL = "[data-key^=call-]:has(.call)";
+/** The answer of Ready is silent, but a pilot is waiting for it, so it is never folded. */
 const TAKE_OFF = ":has(.take-off-answer)";
 const WARN = "> .do > form[action$='/warn']";
 /** These cards are folded only if the card that the officer needs next would not fit otherwise. */
@@ -36,6 +38,8 @@ let chosenId;
 let isPressed = false;
 /** @type {string | undefined} */
 let alarmKey;
+/** @type {string | undefined} */
+let answerKey;
 /** Rows open again only when the situation changes, so that they do not flicker. */
 let previous = { situation: "", isTight: false, foldedIds: new Set() };
 /** The room shrinks only with the number of phrases, so that the map does not keep changing size. */
@@ -76,7 +80,7 @@ const heightOf = (items) =>
  */
 function foldToFit(cards, required, frozen) {
   const foldable = cards
-    .filter((card) => !required.includes(card) && !frozen.includes(card))
+    .filter((card) => !required.includes(card) && !frozen.includes(card) && !card.matches(TAKE_OFF))
     .reverse();
   // Without a danger, a card is folded only to bring an alarm into view; the rest can be scrolled to.
   const hasDanger = cards[0]?.dataset.pin === "danger";
@@ -87,18 +91,15 @@ function foldToFit(cards, required, frozen) {
         0,
         cards.findLastIndex(
           (card) =>
-            card.matches(`${SOUNDING}, :has(.phrase)`) || (hasDanger && !card.matches(".p3")),
+            card.matches(`${SOUNDING}, ${TAKE_OFF}, :has(.phrase)`) ||
+            (hasDanger && !card.matches(".p3")),
         ) + 1,
       );
   const overflows = (items = wanted) =>
     heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
-  // The answer to the latest press of Ready is silent, but a pilot is waiting for it.
-  const awaited = cards[0]?.dataset.pin ? undefined : cards.find((card) => card.matches(TAKE_OFF));
   /** @param {HTMLElement} card */
   const worth = (card) =>
-    Number(card.dataset.id === chosenId) +
-    2 * Number(card.matches(`${SOUNDING}, :has(.answer)`)) +
-    4 * Number(card === awaited);
+    Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
 
   // Above another page, a phone has room for little more than the rows and a call.
   if (phone.matches && !column.closest(".list-view"))
@@ -233,7 +234,8 @@ export function arrangeList() {
   column.toggleAttribute("data-tight", previous.isTight && (isSame || frozen.length > 0));
   for (const card of cards) {
     Object.assign(card.style, { position: "", zIndex: "", top: "", maxHeight: "" });
-    const stays = (isSame || frozen.includes(card)) && !required.includes(card);
+    const stays =
+      (isSame || frozen.includes(card)) && !required.includes(card) && !card.matches(TAKE_OFF);
     fold(card, stays && previous.foldedIds.has(card.dataset.id));
   }
   for (const row of find(ROWS)) fold(row, row.dataset.id !== chosenId);
@@ -253,11 +255,28 @@ export function arrangeList() {
 
   const foldedIds = new Set(find(`${CARDS}[data-folded]`).map((card) => card.dataset.id));
   previous = { situation, foldedIds, isTight: column.hasAttribute("data-tight") };
-  if (isNewAlarm && aimed) return; // It is brought into view when the pointer has come to rest.
+  // A new alarm is brought into view when the pointer has come to rest.
+  if (!(isNewAlarm && aimed)) scrollToNews(cards, !aimed && !pressed);
+  repeatHiddenAnswers();
+}
+
+/**
+ * Brings a new alarm into view, or else a new answer of Ready.
+ *
+ * @param {HTMLElement[]} cards
+ * @param {boolean} isIdle whether the officer is neither reading an item nor aiming at one
+ */
+function scrollToNews(cards, isIdle) {
+  const alarm = nextAlarm(cards);
+  const answer = cards.find((card) => card.matches(TAKE_OFF));
   // Once the last alarm has been acknowledged, the list returns from it to the first phrases.
-  if (!alarm && alarmKey !== keyOf(alarm) && phrases && !aimed && !pressed) column.scrollTop = 0;
+  if (!alarm && alarmKey !== keyOf(alarm) && pinnedPhrases(cards).length && isIdle)
+    column.scrollTop = 0;
+  if (alarm && alarmKey !== keyOf(alarm)) reveal(alarm);
+  else if (answer && answerKey !== answer.dataset.key && !alarm && !cards[0].dataset.pin)
+    reveal(answer);
   alarmKey = keyOf(alarm);
-  if (isNewAlarm) reveal(alarm);
+  answerKey = answer?.dataset.key;
 }
 
 /** @param {HTMLElement} item */
@@ -295,6 +314,7 @@ function onClick({ target, isTrusted }) {
 export function startListLayout() {
   column.addEventListener("click", onClick);
   column.addEventListener("toggle", arrangeList, true);
+  column.addEventListener("scroll", repeatHiddenAnswers);
   for (const type of ["hotline:page", "hotline:aim-ended"])
     document.addEventListener(type, arrangeList);
   const observer = new ResizeObserver(() => requestAnimationFrame(arrangeList));

@@ -4,6 +4,7 @@ import { linesOf } from "./map-blocks.js";
 import { paintLine } from "./map-canvas.js";
 import { ink, toneColour } from "./map-ink.js";
 import { NM, nearestCopy, scaleAt } from "./map-units.js";
+import { timerText } from "./node-clock.js";
 
 /** As in the node's alerts, a foot of height counts as five feet of distance. */
 const METRES_PER_FOOT_OF_HEIGHT = 5 * 0.3048;
@@ -50,12 +51,6 @@ export function closestPointOf({ pair, ended }) {
   return { ends: best.ends, distances: best.at > ended.at ? measured : ended.distances };
 }
 
-/** @param {number} ms */
-function countdown(ms) {
-  const seconds = Math.round(ms / 1000);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
-}
-
 /**
  * Returns a label for each closest point of a scene.
  *
@@ -64,7 +59,7 @@ function countdown(ms) {
 export const passLabels = ({ passes = [], encounters }, screen) =>
   [
     ...passes.map(({ pair, ends, tone, distances, inMs }) => {
-      const text = hotlineText("script.map.pass", distances, countdown(inMs));
+      const text = hotlineText("script.map.pass", distances, timerText(Math.round(inMs / 1000)));
       return { pair, ends, text, colour: toneColour(tone) };
     }),
     ...encounters.flatMap(({ pair, closest }) => {

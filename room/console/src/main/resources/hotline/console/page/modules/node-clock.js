@@ -25,8 +25,23 @@ export function writeText(element, text) {
   if (element && element.textContent !== text) element.textContent = text;
 }
 
-/** @param {number} number */
-const twoDigits = (number) => String(number).padStart(2, "0");
+/**
+ * Returns less than an hour with its unit, so that it cannot be read as a time of day. The rule is
+ * that of Format.java.
+ *
+ * @param {number} seconds
+ */
+export const timerText = (seconds) =>
+  seconds < 120
+    ? hotlineText("script.timer.seconds", seconds)
+    : hotlineText("script.timer.minutes", Math.floor(seconds / 60));
+
+/**
+ * Removes the marks that isolate numbers. A timer takes its direction from its unit.
+ *
+ * @param {string} text
+ */
+const withoutIsolates = (text) => text.replace(/[\u2066\u2069]/g, "");
 
 /** Advances the clock and the timers. On a replayed page, only the timers of the alarms run. */
 export function showTime() {
@@ -38,11 +53,9 @@ export function showTime() {
     const label = timer.nextElementSibling;
     if (leftMs <= 0 && label?.hasAttribute("data-after"))
       writeText(label, label.getAttribute("data-after") ?? "");
-    if (seconds < TIMER_SECONDS_MAX) {
-      writeText(
-        timer,
-        `${leftMs > 0 ? "" : "+"}${twoDigits(Math.floor(seconds / 60))}:${twoDigits(seconds % 60)}`,
-      );
-    }
+    if (seconds >= TIMER_SECONDS_MAX) continue;
+    const text = timerText(seconds);
+    const left = timer.hasAttribute("data-in") ? hotlineText("script.timer.in", text) : text;
+    writeText(timer, withoutIsolates(leftMs > 0 ? left : `+${text}`));
   }
 }
