@@ -26,21 +26,43 @@ class DemoBrowserTest {
           "North's room sees the collision course",
           "South's room sees it",
           "Both pilots follow the advice",
-          "Each side plans its sorties",
-          "Two sorties conflict",
-          "proposes to fly HAWK2",
-          "north presses Apply",
-          "One press has resolved it",
+          "each side declares its day",
+          "The two days have",
+          "with small changes of level and time",
+          "north presses Search twice as far, and move stays",
+          "The second search resolves",
+          "north presses Apply the selected moves",
+          "South plans in the same way",
+          "conflicts are resolved",
+          "one flies above the other",
+          "north presses Propose to South",
+          "its officer can agree",
+          "south presses Agree",
+          "The conflict is arranged",
+          "The trails show how the jets avoid each other",
+          "The collision is averted. The jets passed",
+          "decides to suspend",
+          "south presses Suspend",
+          "South has suspended the line",
+          "north presses STOP",
+          "The STOP still sounds in South's room",
+          "south presses Acknowledge",
+          "south presses WILCO",
+          "North sees South's answer");
+
+  private static final List<String> SHORT_CHAPTERS =
+      List.of(
           "RLF21 is 15 minutes late",
           "north presses Ready",
           "RLF21 is told to wait",
           "north presses Take off at",
           "RLF21 has its new time",
-          "The trails show how the jets avoid each other",
-          "The collision is averted. The jets passed");
-
-  private static final List<String> SHORT_CHAPTERS =
-      List.of(
+          "EAGLE8 is in its orbit",
+          "north presses Check for all later legs too",
+          "The climb of EAGLE8 must wait",
+          "north presses Change at",
+          "EAGLE8 is amended",
+          "north presses Pilot told",
           "broadly, so its route stays",
           "South asks for everything",
           "decides to suspend",
@@ -81,11 +103,11 @@ class DemoBrowserTest {
       assertThat(visitor.readOutputUntil("checks passed"))
           .noneMatch(each -> each.contains("FAILED"));
       assertThat(north.locator("#todo").textContent())
-          .as("a routine flight that was airborne from the start has been activated")
-          .doesNotContain("RYR2497");
+          .as("the day's arrangements outlast the suspension")
+          .contains("SPOT1");
 
       assertThat(page.locator("#chapters button").allInnerTexts())
-          .startsWith("A broad flight", "Suspension", "A forged record", "Divided levels");
+          .startsWith("A late take-off", "A change in flight", "A broad flight", "A keep-out");
       PlaywrightAssertions.assertThat(page.locator("#chapters button").last())
           .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
       assertThat(page.locator("#tasks li").count()).isEqualTo(4);
@@ -99,7 +121,8 @@ class DemoBrowserTest {
 
   @Test
   void roomsShowTheClaimsOfTheShortChapters() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "broad,suspension,tampering,levels")) {
+    try (DemoVisitor visitor =
+        DemoVisitor.start("--only", "ready,change,broad,suspension,tampering,levels")) {
       visitor.openGuide();
       assertThat(visitor.assertClaimsAfter("#start", visitor::assertRoomFits))
           .zipSatisfy(SHORT_CHAPTERS, (claim, expected) -> assertThat(claim).contains(expected));
@@ -209,7 +232,7 @@ class DemoBrowserTest {
       assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
       assertThat(chapters)
-          .hasSize(15)
+          .hasSize(17)
           .contains("A conflict", "A STOP", "An incident", "Working group", "Cheating");
       chapters.remove("Busy sky");
       // The reverse of the usual order shows that no chapter depends on an earlier one.

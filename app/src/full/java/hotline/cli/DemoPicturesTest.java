@@ -40,10 +40,10 @@ class DemoPicturesTest {
   }
 
   @Test
-  void guideShowsAProposedMoveOnTheBoard() throws Exception {
+  void guideShowsASortieWithConflictsOnTheBoard() throws Exception {
     try (DemoVisitor visitor = DemoVisitor.start("--only", "sorties")) {
       Page page = begin(visitor);
-      advanceTo(visitor, page, "proposes to fly");
+      advanceTo(visitor, page, "The two days have");
       saveRoom(page, "#selected", "board.png");
     }
   }
@@ -55,10 +55,10 @@ class DemoPicturesTest {
       for (String title :
           List.of(
               "North's room sees",
-              "Two sorties conflict",
-              "proposes to fly",
-              "is told to wait",
-              "The collision is averted")) {
+              "The two days have",
+              "The conflict is arranged",
+              "The collision is averted",
+              "The STOP still sounds")) {
         advanceTo(visitor, page, title);
         record(page);
       }

@@ -41,15 +41,19 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("57 of 57 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("63 of 63 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
             "\n 2  North's room sees the collision course",
-            "Two sorties conflict",
-            "One press has resolved it",
-            "RLF21 is told to wait",
+            "The two days have",
+            "The second search resolves",
+            "The conflict is arranged",
             "The collision is averted. The jets passed",
+            "South has suspended the line",
+            "The STOP still sounds in South's room",
+            "RLF21 is told to wait",
+            "The climb of EAGLE8 must wait",
             "South asks for everything",
             "South has suspended the line",
             "The keep-out still arrives",
@@ -75,7 +79,7 @@ class DemoTest {
     assertThat(result.output().strip()).endsWith("./hotline casebook");
     assertThat(result.output().lines().count())
         .as("the story and all chapters can be read in a few minutes")
-        .isLessThanOrEqualTo(86);
+        .isLessThanOrEqualTo(93);
     for (String party : List.of("north", "south")) {
       Path data = savedDataDirectory.resolve(party);
       assertThat(data.resolve("record/checkpoint")).exists();

@@ -40,7 +40,6 @@ final class ChapterRunner {
   void runPart(String name, List<Chapter> chapters) {
     try {
       Housekeeping.reopenLine(demo);
-      Housekeeping.updateRoutineFlights(demo);
       runChapters(chapters);
     } catch (RuntimeException e) {
       if (demo.commentary().skipsPauses() || Thread.currentThread().isInterrupted()) {

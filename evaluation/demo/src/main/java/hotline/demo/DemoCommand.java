@@ -24,8 +24,8 @@ import picocli.CommandLine.Spec;
     footer = "hotline demo --fast",
     name = "demo",
     description = {
-      "Demonstrates a line between two parties, using real recorded traffic. Its story takes two"
-          + " minutes.",
+      "Demonstrates a line between two parties, using real recorded traffic. Its story takes"
+          + " about two minutes.",
       "Each party's node runs as a separate process on this machine. One link shows both duty"
           + " rooms, with a caption for each step."
     })

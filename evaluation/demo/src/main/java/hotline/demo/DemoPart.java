@@ -9,11 +9,13 @@ import java.util.stream.Stream;
 enum DemoPart {
   COLLISION("Collision course"),
   SORTIES("The day's sorties"),
-  READY("A late take-off"),
   /** The end of {@link #COLLISION}, which has no name on the command line. */
   PASSING("The jets pass"),
+  DISTRUST("Distrust"),
+  READY("A late take-off"),
+  CHANGE("A change in flight"),
   BROAD("A broad flight"),
-  SUSPENSION("Suspension"),
+  SUSPENSION("A keep-out"),
   TAMPERING("A forged record"),
   LEVELS("Divided levels"),
   CONFLICT("A conflict"),
@@ -48,7 +50,7 @@ enum DemoPart {
 
   /** Returns the parts of the story, in order. */
   static List<DemoPart> story() {
-    return List.copyOf(EnumSet.range(COLLISION, PASSING));
+    return List.copyOf(EnumSet.range(COLLISION, DISTRUST));
   }
 
   /** Returns the parts that can be named on the command line. */

@@ -5,6 +5,7 @@ import hotline.demo.chapter.AmendmentsChapter;
 import hotline.demo.chapter.BroadChapter;
 import hotline.demo.chapter.BundleChapter;
 import hotline.demo.chapter.CallChapter;
+import hotline.demo.chapter.ChangeChapter;
 import hotline.demo.chapter.Chapter;
 import hotline.demo.chapter.CheatingChapter;
 import hotline.demo.chapter.CollisionChapter;
@@ -12,6 +13,7 @@ import hotline.demo.chapter.ConditionsChapter;
 import hotline.demo.chapter.ConflictsChapter;
 import hotline.demo.chapter.CrossingChapter;
 import hotline.demo.chapter.DemoIncident;
+import hotline.demo.chapter.DistrustChapter;
 import hotline.demo.chapter.FinalChapter;
 import hotline.demo.chapter.FirstConflictChapter;
 import hotline.demo.chapter.GroupChapter;
@@ -61,7 +63,7 @@ final class DemoStory {
 
   /** Returns the chapters that run before the link is printed. */
   List<Chapter> preparation() {
-    return List.of(new TermsChapter(setup), new OpeningChapter(sky));
+    return List.of(new TermsChapter(setup), new OpeningChapter());
   }
 
   /** Returns the chapters of a part. If one cannot be played, the rest must be skipped. */
@@ -69,6 +71,8 @@ final class DemoStory {
     return switch (part) {
       case COLLISION -> List.of(collision);
       case SORTIES -> List.of(new SortiesChapter());
+      case DISTRUST -> List.of(new DistrustChapter());
+      case CHANGE -> List.of(new ChangeChapter(sky));
       case READY -> List.of(new LateSortieChapter());
       case PASSING -> List.of(new PassingChapter(collision));
       case LEVELS -> List.of(new LevelsChapter());

@@ -2,7 +2,6 @@ package hotline.demo;
 
 import hotline.api.RefusedException;
 import hotline.cli.client.UnreachableException;
-import hotline.demo.chapter.Housekeeping;
 import hotline.demo.stage.DemoContext;
 import java.time.Duration;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.function.BooleanSupplier;
 /** Attends to the visitor after the story: ticks off the tasks, and plays the chosen chapters. */
 final class VisitorsTurn {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-  private static final int POLLS_PER_ROUTINE_UPDATE = 20;
 
   private final DemoContext demo;
   private final DemoStory story;
@@ -32,7 +30,7 @@ final class VisitorsTurn {
   void runUntil(BooleanSupplier isClosing) {
     chapters.forEach(chapter -> demo.playback().offerChapter(chapter.displayName()));
     boolean isHandedOver = false;
-    for (long poll = 1; !isClosing.getAsBoolean(); poll++) {
+    while (!isClosing.getAsBoolean()) {
       try {
         OptionalInt chosen = demo.playback().awaitChoice(POLL_INTERVAL);
         if (chosen.isPresent()) {
@@ -48,9 +46,6 @@ final class VisitorsTurn {
           isHandedOver = true;
         }
         tasks.update();
-        if (poll % POLLS_PER_ROUTINE_UPDATE == 0) {
-          Housekeeping.updateRoutineFlights(demo);
-        }
       } catch (UnreachableException | RefusedException _) {
         // A node is busy or is shutting down. The next round tries again.
       } catch (InterruptedException e) {

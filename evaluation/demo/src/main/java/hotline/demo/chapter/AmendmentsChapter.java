@@ -152,7 +152,8 @@ public final class AmendmentsChapter implements Chapter {
 
   /** Computes a plan, applies its moves, and returns it. */
   private PlanViews.Plan planAndApply(DemoContext demo, DemoParty side, boolean doubleSearchRange) {
-    PlanViews.Plan plan = Planners.computePlan(demo, side, doubleSearchRange);
+    PlanViews.Plan plan =
+        Planners.computePlan(demo, side, new PlanRequest.Resolve(doubleSearchRange));
     demo.narrate(
         "%s %s: %s for %s; %s would remain."
             .formatted(

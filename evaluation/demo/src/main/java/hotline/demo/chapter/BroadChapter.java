@@ -16,8 +16,8 @@ import java.util.List;
 public final class BroadChapter implements Chapter {
   private static final String CALLSIGN = "NOR12";
 
-  /** The flight is well after those of the other chapters, so that it meets none of them. */
-  private static final String DEPARTURE = "+187";
+  /** The flight is after the day's sorties, so that it meets none of them. */
+  private static final String DEPARTURE = "+" + (DemoDay.END_MIN + 7);
 
   private List<FlightViews.Volume> blocks = List.of();
   private List<FlightViews.Volume> obtained = List.of();

@@ -116,7 +116,14 @@ public final class ConflictsChapter implements Chapter {
     return "conflict:" + conflict.ownEntity() + "." + conflict.otherEntity();
   }
 
-  /** The conflicts that each side shows once they have stopped changing. */
+  /** Returns the conflicts that a side shows, apart from those that are arranged. */
+  static List<FlightViews.Conflict> openConflicts(DemoParty side) {
+    return side.client().conflicts().conflicts(false).stream()
+        .filter(each -> !each.arranged())
+        .toList();
+  }
+
+  /** The open conflicts that each side shows once they have stopped changing. */
   record StableConflicts(List<FlightViews.Conflict> north, List<FlightViews.Conflict> south) {}
 
   /**
@@ -130,7 +137,7 @@ public final class ConflictsChapter implements Chapter {
         .await(
             "both sides show the same exact conflicts",
             () -> {
-              List<FlightViews.Conflict> north = demo.north().client().conflicts().conflicts(false);
+              List<FlightViews.Conflict> north = openConflicts(demo.north());
               Set<NoticePair> now = noticePairs(demo, demo.north(), north);
               if (!now.equals(last)) {
                 last.clear();
@@ -145,7 +152,7 @@ public final class ConflictsChapter implements Chapter {
               if (!quiet || !areSettled(north)) {
                 return Optional.empty();
               }
-              List<FlightViews.Conflict> south = demo.south().client().conflicts().conflicts(false);
+              List<FlightViews.Conflict> south = openConflicts(demo.south());
               return areSettled(south) && now.equals(noticePairs(demo, demo.south(), south))
                   ? Optional.of(new StableConflicts(north, south))
                   : Optional.empty();

@@ -64,11 +64,11 @@ public final class FinalChapter implements Chapter {
     }
   }
 
-  /** Ends North's flight of one open conflict. Returns true if neither side shows a conflict. */
+  /** Ends North's flight of one open conflict. Returns true if neither side shows one. */
   private static boolean cancelOneConflictingFlight(DemoContext demo) {
-    List<FlightViews.Conflict> open = demo.north().client().conflicts().conflicts(false);
+    List<FlightViews.Conflict> open = ConflictsChapter.openConflicts(demo.north());
     if (open.isEmpty()) {
-      return demo.south().client().conflicts().conflicts(false).isEmpty();
+      return ConflictsChapter.openConflicts(demo.south()).isEmpty();
     }
     FlightViews.Conflict conflict = open.getFirst();
     NoticeRequest end = new NoticeRequest.ChangeState(conflict.ownEntity(), NoticeStatus.ENDED);
@@ -93,7 +93,7 @@ public final class FinalChapter implements Chapter {
     List<String> open = demo.parties().stream().flatMap(FinalChapter::describeOpenItems).toList();
     checks.recordCheck(
         open.isEmpty(),
-        "neither room has a warning, a conflict, an unanswered message or an unseen item"
+        "neither room has a warning, an open conflict, an unanswered message or an unseen item"
             + (open.isEmpty() ? "" : ": " + String.join("; ", open)));
   }
 
@@ -108,7 +108,8 @@ public final class FinalChapter implements Chapter {
     LineClient node = side.client();
     return Stream.of(
             node.line().troubles().stream().map(each -> "warning " + each.code()),
-            node.conflicts().conflicts(false).stream().map(each -> "conflict " + each.reference()),
+            ConflictsChapter.openConflicts(side).stream()
+                .map(each -> "conflict " + each.reference()),
             openMessages(side).map(each -> each.kind() + " from " + each.from()),
             node.casework().waitingItems(true).stream()
                 .filter(each -> !each.seen())

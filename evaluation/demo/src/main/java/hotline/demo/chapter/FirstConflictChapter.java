@@ -12,10 +12,12 @@ import hotline.demo.stage.DemoFlight;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
+import hotline.demo.stage.FlightTracks;
 import hotline.demo.stage.RoomElements;
-import hotline.demo.stage.SwissHours;
 import hotline.traffic.RecordedTrack;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,8 +32,14 @@ public final class FirstConflictChapter implements Chapter {
   private static final String NORTH_CALLSIGN = "NOR18";
   private static final String SOUTH_CALLSIGN = "SOU48";
 
-  /** This is about as early as both aircraft are in the recording. */
-  private static final Duration TIME_TO_LOSS = Duration.ofSeconds(400);
+  /** This leaves time for a change of level, for which the node allows up to five minutes. */
+  private static final Duration TIME_TO_MEETING = Duration.ofMinutes(11);
+
+  private static final Duration FLYING_TIME_AFTERWARDS = Duration.ofMinutes(4);
+  private static final double MEETING_LAT = 46.9;
+  private static final double MEETING_LNG = 7.9;
+  private static final int LEVEL_FT = 35_000;
+  private static final int SPEED_KT = 360;
 
   private final DemoSky sky;
   private NoticePair expectedPair = new NoticePair("", "");
@@ -39,7 +47,7 @@ public final class FirstConflictChapter implements Chapter {
   private FlightViews.@Nullable Conflict foundConflict;
   private long declaredFloor;
   private long proposedFeet;
-  private @Nullable RecordedTrack northFlight;
+  private int northAircraft;
   private int amendmentCount;
   private int remainingConflictCount = -1;
 
@@ -54,6 +62,16 @@ public final class FirstConflictChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
+    try {
+      findAndResolve(demo);
+    } finally {
+      // The flights would become overdue during the visitor's turn.
+      Housekeeping.endFlight(demo.north(), expectedPair.north());
+      Housekeeping.endFlight(demo.south(), expectedPair.south());
+    }
+  }
+
+  private void findAndResolve(DemoContext demo) {
     demo.showWhile(
         Caption.of(
                 "Each side declares one more flight.",
@@ -77,7 +95,7 @@ public final class FirstConflictChapter implements Chapter {
       side.await(
           side.displayName() + ": the conflict is over",
           () ->
-              !ConflictsChapter.noticePairs(demo, side, openConflicts(side))
+              !ConflictsChapter.noticePairs(demo, side, ConflictsChapter.openConflicts(side))
                   .contains(expectedPair));
     }
     FlightViews.Notice moved = northNotice(demo);
@@ -86,19 +104,17 @@ public final class FirstConflictChapter implements Chapter {
   }
 
   private void declareAndFindMove(DemoContext demo) {
-    // The aircraft are renamed, because the busy hour declares flights under their recorded call
-    // signs, and the nodes would match the aircraft to those flights.
-    DemoEncounter flights =
-        DemoEncounter.of(SwissHours.read(), "LDM118", "RYR248Z", TIME_TO_LOSS)
-            .lowered(0, NORTH_CALLSIGN, SOUTH_CALLSIGN);
-    // North's aircraft appears after its move, because an aircraft that is seen needs six minutes
-    // for such a climb.
-    northFlight = flights.north();
-    sky.add(flights.south());
+    Instant meeting = Instant.now().truncatedTo(ChronoUnit.SECONDS).plus(TIME_TO_MEETING);
+    RecordedTrack southTrack = flyingTo(meeting, SOUTH_CALLSIGN, 50);
+    RecordedTrack northTrack = flyingTo(meeting, NORTH_CALLSIGN, 110);
+    sky.add(southTrack);
+    northAircraft = sky.add(northTrack);
     // The party that declares later must move.
-    String south = NoticesChapter.declareOne(demo, demo.south(), flights.south());
-    String north = NoticesChapter.declareOne(demo, demo.north(), flights.north());
+    String south = NoticesChapter.declareOne(demo, demo.south(), southTrack);
+    String north = NoticesChapter.declareOne(demo, demo.north(), northTrack);
     expectedPair = new NoticePair(north, south);
+    Housekeeping.activateWhenSeen(demo.south(), south);
+    Housekeeping.activateWhenSeen(demo.north(), north);
     foundConflict = awaitConflict(demo);
     declaredFloor = northNotice(demo).band().floor();
     proposedFeet =
@@ -117,12 +133,17 @@ public final class FirstConflictChapter implements Chapter {
             .feet();
   }
 
-  private static List<FlightViews.Conflict> openConflicts(DemoParty side) {
-    return side.client().conflicts().conflicts(false);
+  private static RecordedTrack flyingTo(Instant meeting, String callsign, int course) {
+    return FlightTracks.straight(
+        callsign,
+        FlightTracks.point(meeting, MEETING_LAT, MEETING_LNG, LEVEL_FT),
+        course,
+        SPEED_KT,
+        TIME_TO_MEETING,
+        FLYING_TIME_AFTERWARDS);
   }
 
   private void showMove(DemoContext demo, long feet) {
-    int northAircraft = sky.add(Objects.requireNonNull(northFlight));
     // The visitor may have resolved the conflict in another way.
     String title =
         feet == 0

@@ -9,7 +9,6 @@ import hotline.api.request.ProximityRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.request.TrafficRequest;
-import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
@@ -25,8 +24,6 @@ import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Returns the line to its normal state between the parts of the story. Both the story and the
@@ -68,33 +65,20 @@ public final class Housekeeping {
     }
   }
 
-  /**
-   * Activates each routine flight whose aircraft is airborne, and ends each whose aircraft has been
-   * released. This adds entries to the record, so it must run on the story's thread. On another
-   * thread, it could change the record's files while a chapter is copying them.
-   */
-  public static void updateRoutineFlights(DemoContext demo) {
-    for (DemoParty side : demo.parties()) {
-      Set<String> routine =
-          side.client().notices().notices(false).stream()
-              .filter(each -> each.own() && each.category().equals(DemoNames.AIRLIFT_CATEGORY))
-              .map(FlightViews.Notice::entity)
-              .collect(Collectors.toSet());
-      for (StripViews.AircraftStrip strip : side.client().ownAircraft().strips()) {
-        StripViews.StripFlight flight = strip.flight();
-        if (flight == null || !routine.contains(flight.entity())) {
-          continue;
-        }
-        if (strip.offer() == NoticeStatus.ACTIVATED) {
-          // A refusal, such as that on a suspended line, is ignored. The next call tries again.
-          Reply _ =
-              side.client()
-                  .submit(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ACTIVATED));
-        } else if (strip.released() && flight.state() == NoticeStatus.ACTIVATED) {
-          endFlight(side, flight.entity());
-        }
-      }
-    }
+  /** Waits until a side's node has matched a flight to its aircraft, and activates the flight. */
+  static void activateWhenSeen(DemoParty side, String entity) {
+    side.await(
+        side.displayName() + " sees its aircraft",
+        () ->
+            side.client().ownAircraft().strips().stream()
+                .anyMatch(strip ->
+                    strip.state() == StripViews.StripState.AIRBORNE
+                        && strip.flight() != null
+                        && strip.flight().entity().equals(entity)));
+    side.submitUnlessDone(
+        "activate a flight",
+        new NoticeRequest.ChangeState(entity, NoticeStatus.ACTIVATED),
+        () -> Sorties.find(side, entity).state() == NoticeStatus.ACTIVATED);
   }
 
   /**

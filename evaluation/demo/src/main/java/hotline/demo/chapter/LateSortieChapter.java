@@ -72,21 +72,7 @@ public final class LateSortieChapter implements Chapter {
         () -> wasFreeAsDeclared = hasNoConflict(demo));
     demo.showPress(north, card + " button", "Ready");
     north.submitOrFail("check its sortie", new NoticeRequest.Ready(sortie));
-    TakeOffAnswer answer =
-        north.await(
-            "the take-off check has an answer",
-            () ->
-                takeOff(north)
-                    .map(TakeOff::answer)
-                    .filter(each -> each.result() != TakeOffResult.CHECKING));
-    if (answer.result() != TakeOffResult.WAIT) {
-      throw new DemoException("The take-off check answered: %s.".formatted(answer.headline()));
-    }
-    TakeOffOption wait =
-        answer.options().stream()
-            .filter(each -> each.choice() == TakeOffChoice.WAIT)
-            .findFirst()
-            .orElseThrow(() -> new DemoException("The take-off check offers no wait."));
+    TakeOffOption wait = awaitAdviceToWait(north, sortie);
     demo.show(
         Caption.of(
                 "%s is told to wait.".formatted(CALLSIGN),
@@ -104,12 +90,30 @@ public final class LateSortieChapter implements Chapter {
         () -> waitsWithoutConflict = takeOff.equals(wait.at()) && hasNoConflict(demo));
   }
 
-  private Optional<TakeOff> takeOff(DemoParty north) {
-    return north.client().departures().takeOff(sortie);
+  /** Waits for the answer of a flight's check, and returns the wait that it advises. */
+  static TakeOffOption awaitAdviceToWait(DemoParty side, String entity) {
+    TakeOffAnswer answer =
+        side.await(
+            "the check has an answer",
+            () ->
+                side.client()
+                    .departures()
+                    .takeOff(entity)
+                    .map(TakeOff::answer)
+                    .filter(each -> each.result() != TakeOffResult.CHECKING));
+    return answer.options().stream()
+        .filter(each -> answer.result() == TakeOffResult.WAIT)
+        .filter(each -> each.choice() == TakeOffChoice.WAIT)
+        .findFirst()
+        .orElseThrow(
+            () -> new DemoException("The check answered: %s.".formatted(answer.headline())));
   }
 
   private Optional<Instant> waitingUntil(DemoParty north) {
-    return takeOff(north)
+    return north
+        .client()
+        .departures()
+        .takeOff(sortie)
         .filter(each -> each.stage() == TakeOffStage.WAITING)
         .map(TakeOff::planned);
   }

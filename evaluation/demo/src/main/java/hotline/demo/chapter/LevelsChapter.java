@@ -30,7 +30,7 @@ public final class LevelsChapter implements Chapter {
   private static final int OWN_LEVEL = 310;
 
   /** The flight is well after those of the other chapters, so that it meets none of them. */
-  private static final int DEPARTURE_MIN = 300;
+  private static final int DEPARTURE_MIN = DemoDay.END_MIN + 120;
 
   private static final List<LevelBand> NORTH_LEVELS =
       List.of(new LevelBand(300, 310), new LevelBand(360, 370));

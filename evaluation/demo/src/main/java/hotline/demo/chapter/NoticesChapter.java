@@ -52,7 +52,7 @@ public final class NoticesChapter implements Chapter {
 
   @Override
   public void perform(DemoContext demo) {
-    demo.parties().forEach(NoticesChapter::endTransitNotices);
+    demo.parties().forEach(NoticesChapter::endEarlierFlights);
     Instant begin =
         Instant.now().plus(LEAD_TIME).plus(Duration.ofMinutes(1)).truncatedTo(ChronoUnit.MINUTES);
     demo.narrate(
@@ -79,7 +79,7 @@ public final class NoticesChapter implements Chapter {
             .showing(DemoNames.NORTH, "/")
             .showing(DemoNames.SOUTH, "/")
             .pointingAt(DemoNames.NORTH, RoomElements.MAP, ""));
-    declareAll(demo, DemoNames.TRANSIT_CATEGORY, tracks);
+    declareAll(demo, tracks);
     tracks.forEach((side, flown) -> {
       flightCountByParty.put(side.party(), flown.size());
       registerFlights(demo, side, flown);
@@ -95,16 +95,17 @@ public final class NoticesChapter implements Chapter {
 
   /** Declares one flight of the story, and returns the entity id of its notice. */
   static String declareOne(DemoContext demo, DemoParty side, RecordedTrack track) {
-    declareAll(demo, DemoNames.TRANSIT_CATEGORY, Map.of(side, List.of(track)));
+    declareAll(demo, Map.of(side, List.of(track)));
     return side.awaitNoticeId(labelOf(track));
   }
 
   /** Declares a flight for each track, and waits until all of them are in both records. */
-  static void declareAll(
-      DemoContext demo, String category, Map<DemoParty, List<RecordedTrack>> tracks) {
+  private static void declareAll(DemoContext demo, Map<DemoParty, List<RecordedTrack>> tracks) {
     Map<DemoParty, List<NoticeRequest.Declare>> requests = new LinkedHashMap<>();
     tracks.forEach((side, flown) ->
-        requests.put(side, flown.stream().map(track -> toRequest(category, track)).toList()));
+        requests.put(
+            side,
+            flown.stream().map(track -> toRequest(DemoNames.TRANSIT_CATEGORY, track)).toList()));
     declareRequests(demo, requests);
   }
 
@@ -188,10 +189,10 @@ public final class NoticesChapter implements Chapter {
                     .filter(other -> other >= size));
   }
 
-  /** Ends the notices of earlier chapters, whose call signs recur in the busy hour. */
-  private static void endTransitNotices(DemoParty side) {
+  /** Ends the flights of earlier chapters, which would be in the way of the busy hour. */
+  private static void endEarlierFlights(DemoParty side) {
     for (FlightViews.Notice notice : side.client().notices().notices(false)) {
-      if (notice.own() && notice.category().equals(DemoNames.TRANSIT_CATEGORY)) {
+      if (notice.own()) {
         side.submitOrFail(
             "end a notice", new NoticeRequest.ChangeState(notice.entity(), NoticeStatus.ENDED));
       }

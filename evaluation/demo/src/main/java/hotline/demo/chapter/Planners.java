@@ -19,9 +19,9 @@ final class Planners {
   private Planners() {}
 
   /** Asks a party's node for a plan, and waits for it. */
-  static PlanViews.Plan computePlan(DemoContext demo, DemoParty side, boolean doubleSearchRange) {
+  static PlanViews.Plan computePlan(DemoContext demo, DemoParty side, PlanRequest.Resolve search) {
     for (int attempt = 1; ; attempt++) {
-      side.submitOrFail("plan", new PlanRequest.Resolve(doubleSearchRange));
+      side.submitOrFail("plan", search);
       PlanViews.Plan plan = awaitPlan(demo, side, "plans");
       if (plan.state() != PlanState.FAILED) {
         return plan;

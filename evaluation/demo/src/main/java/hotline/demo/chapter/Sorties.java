@@ -12,7 +12,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 
-/** Declares invented sorties, which no aircraft of the demo's sky flies. */
+/** Declares invented sorties. */
 final class Sorties {
   private Sorties() {}
 
@@ -25,7 +25,11 @@ final class Sorties {
   static NoticeRequest.Declare of(String callsign, long minutes, String legs) {
     Instant takeOff =
         Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(minutes));
-    return NoticeRequest.Declare.builder(DemoNames.TRAINING_CATEGORY)
+    return of(callsign, DemoNames.TRAINING_CATEGORY, takeOff, legs);
+  }
+
+  static NoticeRequest.Declare of(String callsign, String category, Instant takeOff, String legs) {
+    return NoticeRequest.Declare.builder(category)
         .label(callsign)
         .route(
             new NoticeRequest.Route(

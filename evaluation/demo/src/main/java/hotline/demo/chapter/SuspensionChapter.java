@@ -5,7 +5,6 @@ import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.AnswerWord;
-import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
@@ -15,7 +14,6 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.demo.stage.DemoChecks;
 import hotline.demo.stage.DemoContext;
-import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.DemoSky;
@@ -23,7 +21,6 @@ import hotline.demo.stage.RoomElements;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +36,11 @@ public final class SuspensionChapter implements Chapter {
 
   private static final String REASON = "Suspended until we have reviewed today's flights.";
 
+  /** The legs of a flight that North ends during the suspension. */
+  private static final String SPARE_LEGS = "Bern [FL110, 200 kt] to Basel";
+
   private final KeepOutScene keepOut;
+  private String spareFlight = "";
   private @Nullable Reply replyToNewNotice;
   private @Nullable Reply replyToEndingNotice;
   private boolean wasNorthStillInForce;
@@ -56,31 +57,47 @@ public final class SuspensionChapter implements Chapter {
   @Override
   public void perform(DemoContext demo) {
     try {
-      demo.showWhile(
-          Caption.of("Relations break down, and South decides to suspend the line.", "")
-              .showing(DemoNames.NORTH, "/")
-              .showing(DemoNames.SOUTH, "/status")
-              .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend"),
-          () -> keepOut.launchFlights(demo));
-      demo.showPressOnPage(
-          demo.south(),
-          "/status",
-          Map.of("words", REASON),
-          RoomElements.SUSPEND_NOW_BUTTON,
-          "Suspend now");
-      suspendLine(demo);
-      wasNorthStillInForce = findStatus(demo.north(), DemoNames.NORTH, "IN_FORCE").isPresent();
-      demo.showWhile(
-          Caption.of(
-                  "South has suspended the line.", "But both sides still have aircraft in the air.")
-              .showing(DemoNames.SOUTH, "/")
-              .pointingAt(DemoNames.NORTH, RoomElements.CARD, "South has suspended the line"),
+      showSuspension(
+          demo,
+          () -> {
+            keepOut.launchFlights(demo);
+            spareFlight =
+                Sorties.declare(
+                    demo, demo.north(), Sorties.of("NOR5", DemoDay.END_MIN, SPARE_LEGS));
+          },
           () -> tryWhileSuspended(demo));
       TimedStop answered = keepOut.play(demo);
       Restoration.play(demo, answered);
     } finally {
       keepOut.endFlights(demo);
     }
+  }
+
+  /**
+   * Shows South suspending the line.
+   *
+   * @param before work that is done while the line is still open
+   * @param after work that is done while the visitor reads that the line is suspended
+   */
+  static void showSuspension(DemoContext demo, Runnable before, Runnable after) {
+    demo.showWhile(
+        Caption.of("Relations break down, and South decides to suspend the line.", "")
+            .showing(DemoNames.NORTH, "/")
+            .showing(DemoNames.SOUTH, "/status")
+            .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend"),
+        before);
+    demo.showPressOnPage(
+        demo.south(),
+        "/status",
+        Map.of("words", REASON),
+        RoomElements.SUSPEND_NOW_BUTTON,
+        "Suspend now");
+    suspendLine(demo);
+    demo.showWhile(
+        Caption.of("South has suspended the line.", "No new flight can be declared.")
+            .showing(DemoNames.SOUTH, "/")
+            .pointingAt(DemoNames.NORTH, RoomElements.CARD, "South has suspended the line"),
+        after);
   }
 
   static void suspendLine(DemoContext demo) {
@@ -106,20 +123,14 @@ public final class SuspensionChapter implements Chapter {
 
   private void tryWhileSuspended(DemoContext demo) {
     DemoParty north = demo.north();
+    wasNorthStillInForce = findStatus(north, DemoNames.NORTH, "IN_FORCE").isPresent();
     replyToNewNotice =
         north
             .client()
             .submit(circularNoticeRequest(DemoNames.TRANSIT_CATEGORY, POSITION_INSIDE_ZONE, 120));
     narrateReply(demo, "North declares a new flight", replyToNewNotice);
-    String one =
-        north.client().notices().notices(false).stream()
-            .filter(notice -> notice.own() && notice.conflicts() == 0)
-            .filter(notice -> notice.category().equals(DemoNames.AIRLIFT_CATEGORY))
-            .max(Comparator.comparing(FlightViews.Notice::start))
-            .map(FlightViews.Notice::entity)
-            .orElseThrow(() -> new DemoException("North has no flight to end."));
     replyToEndingNotice =
-        north.client().submit(new NoticeRequest.ChangeState(one, NoticeStatus.ENDED));
+        north.client().submit(new NoticeRequest.ChangeState(spareFlight, NoticeStatus.ENDED));
     narrateReply(demo, "North ends a notice", replyToEndingNotice);
     Reply check =
         north.client().submit(MessageRequest.Send.toAll(MessageKind.LINE_CHECK, null, null));

@@ -86,7 +86,6 @@ public final class TermsChapter implements Chapter {
                 DemoNames.NORTH,
                 setup.partyFiles(),
                 List.of(
-                    DemoNames.AIRLIFT_CATEGORY,
                     DemoNames.PATROL_CATEGORY,
                     DemoNames.TRAINING_CATEGORY,
                     DemoNames.TRANSIT_CATEGORY),

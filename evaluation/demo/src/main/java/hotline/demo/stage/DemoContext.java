@@ -135,6 +135,12 @@ public final class DemoContext {
     awaitReader(PRESS_TIME);
   }
 
+  /** Shows a step that is read at a glance, such as a press with a caption of its own. */
+  public void showBriefly(Caption caption) {
+    present(caption);
+    awaitReader(PRESS_TIME.multipliedBy(2));
+  }
+
   /** Like {@link #showPress}, but first opens the button's page and fills in its form. */
   public void showPressOnPage(
       DemoParty side, String path, Map<String, String> fields, String selector, String label) {

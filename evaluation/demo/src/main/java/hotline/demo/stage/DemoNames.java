@@ -10,13 +10,10 @@ public final class DemoNames {
   /** The category of flights that only pass through the area. */
   public static final String TRANSIT_CATEGORY = "transit";
 
-  /** The category of the routine flights, which have no part in the story. */
-  public static final String AIRLIFT_CATEGORY = "airlift";
-
   /** The category of flights that remain and operate in the area. */
   public static final String PATROL_CATEGORY = "patrol";
 
-  /** The category of the invented sorties. */
+  /** The category of the sorties that a chapter declares for itself. */
   public static final String TRAINING_CATEGORY = "training";
 
   /** The zone to which the condition in the suspension chapter applies. */

@@ -70,11 +70,6 @@ public final class DemoSky implements AutoCloseable {
     sender.start();
   }
 
-  /** Returns the first hour of the routine traffic. */
-  public List<RecordedTrack> routineTracks() {
-    return routineTracks;
-  }
-
   /** Adds an aircraft that both sides see, and returns its transponder address. */
   public int add(RecordedTrack track) {
     return add(new Aircraft(track, receiversByParty.keySet()));

@@ -57,6 +57,17 @@ public final class FlightTracks {
     return new RecordedTrack(callsign, callsign, points);
   }
 
+  /** Returns a level flight at 250 kt that begins at a point, and circles beside it. */
+  public static RecordedTrack circling(String callsign, TrackPoint start, Duration duration) {
+    double nanodegreesPerS = SPEED_KT / 3_600.0 / 60 * 1e9;
+    List<TrackPoint> points = new ArrayList<>(List.of(start));
+    for (long s = 0; s < duration.toSeconds(); s += POINT_INTERVAL_S) {
+      double course = s * TURN_RATE_DEGREES_PER_S / 2;
+      points.add(advance(points.getLast(), course, nanodegreesPerS, POINT_INTERVAL_S));
+    }
+    return new RecordedTrack(callsign, callsign, points);
+  }
+
   private static TrackPoint advance(
       TrackPoint from, double course, double nanodegreesPerS, long seconds) {
     double nanodegrees = nanodegreesPerS * seconds;

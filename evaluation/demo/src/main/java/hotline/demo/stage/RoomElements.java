@@ -1,21 +1,27 @@
 package hotline.demo.stage;
 
-import hotline.api.view.FlightMoves.SuggestedMove;
-
 /**
  * The CSS selectors of the console's elements at which captions point. {@code DemoBrowserTest}
  * fails if a caption's element is missing, out of view or says something else.
  */
 public final class RoomElements {
   public static final String BOARD_PATH = "/flights";
+  public static final String PLAN_PATH = "/plan";
   public static final String TERMS_PATH = "/terms";
 
-  public static final String LAST_BOARD_ROW = "#main .board tbody tr:last-child";
+  public static final String BOARD = "#main .day-list";
 
   /** The panel of the board that shows the selected flight. */
   public static final String SELECTED_FLIGHT = "#selected";
 
-  public static final String APPLY_BUTTON = "#selected .chosen-move button";
+  public static final String PLAN_SUMMARY = "#plan [role=status]";
+  public static final String PLAN_BUTTON = "#plan button";
+  public static final String ARRANGED_CONFLICTS = "#todo-arranged";
+
+  /** The form that proposes an arrangement by levels. */
+  public static final String LEVELS_FORM = ".pane[aria-labelledby='al']";
+
+  public static final String CHANGE_LEVEL_BUTTON = "#change [data-key=change-LEVEL] button";
   public static final String LEVELS_PICTURE = "#main .level-picture";
   public static final String LEVELS_FINDING = "#allocation";
   public static final String LEVELS_BUTTON = "#main [data-key=levels] button";
@@ -53,10 +59,9 @@ public final class RoomElements {
     return "%s?select=flight:%s#flight-%s".formatted(BOARD_PATH, entity, entity);
   }
 
-  /** Returns the address of the board with the outline of a move of a flight's first version. */
-  public static String boardOutlining(String entity, SuggestedMove move) {
-    return "%s?select=flight:%s&version=1&feet=%d&seconds=%d#flight-%s"
-        .formatted(BOARD_PATH, entity, move.feet(), move.seconds(), entity);
+  /** Returns the address of the page that proposes an arrangement for a conflict. */
+  public static String arrangementForm(String conflict) {
+    return "/arrange/" + conflict;
   }
 
   /** Returns the card of a flight that is about to take off. */
