@@ -61,7 +61,17 @@ class SortieFormTest {
         assertThat(desk.locateAll("#check").getAttribute("data-stays"))
             .as("the orbit is drawn")
             .matches("\\[\\[[-0-9, ]+]]");
+        desk.pressButton("Check for conflicts").awaitText("#told", "Nothing sent yet");
+        var profile = desk.locateAll(".sortie-profile").boundingBox();
+        assertThat(profile.y + profile.height).as("on the first screen").isLessThan(768);
         String path = declare(desk, "HAWK2");
+        desk.page().setViewportSize(390, 844);
+        desk.navigateTo(path + "/amend");
+        var lastLeg = desk.locateAll("[name=to-5]").boundingBox();
+        assertThat(lastLeg.y + lastLeg.height)
+            .as("a phone shows all five legs")
+            .isLessThan(desk.locateAll(".send-bar").boundingBox().y);
+        desk.page().setViewportSize(1366, 768);
         desk.navigateTo(path).awaitText("#legs", "Stay at Chur").screenshot("sortie-page");
         desk.navigateTo(path + "/amend").unfold("Speeds, rate");
         desk.page().locator("[name=disclosure][value=broad]").check();

@@ -14,6 +14,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.console.Console;
+import hotline.console.present.FlightText;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,12 +49,13 @@ class SortieEntryTest {
   @TempDir static Path folder;
   private static TwoPartyLine line;
   private static LineApi north;
+  private static LineApi south;
 
   @BeforeAll
   static void startLine() throws IOException {
     line = new TwoPartyLine(folder);
     north = line.startNode(line.northData).api();
-    line.startNode(line.southData);
+    south = line.startNode(line.southData).api();
     line.agreeOnFirstTerms()
         .changeTerms("--point", Cli.singleArgument("lsmp=Payerne=46.843 N 6.915 E"));
   }
@@ -155,6 +157,103 @@ class SortieEntryTest {
             submit(
                 "/notices/new", "/act/check", typing + "where=Thun [FL100, 90 kt] to Chur [FL120]"))
         .contains("begins at the level of its first leg");
+  }
+
+  @Test
+  void exampleOfTheManualDrawsNoRemark() {
+    String rows =
+        ROWS.replace("level-2=FL220", "level-2=FL050&level-3=FL160")
+            .replace("300 kt", "240 kt")
+            .replace("FL180-200", "FL160-180")
+            .replace("FL220, land", "FL160, land");
+
+    assertThat(
+            submit(
+                "/notices/new",
+                "/act/check",
+                "checked=/act/notices&when=tomorrow 14:40&take-off-elevation=1465 ft"
+                    + "&landing-elevation=1465 ft&"
+                    + rows))
+        .containsPattern("data-note=\"where\"[^>]*>[^<]*early or late\\.\\s*<");
+  }
+
+  @Test
+  void flightIsCancelledBeforeItIsDueAndEndedAfterwards() {
+    declare("/notices/new", "label=AHEAD&when=+600&" + ROWS);
+    String page = "/notices/" + flight("AHEAD").entity();
+    assertThat(render("GET", page, Map.of()))
+        .contains("Cancel flight …", "Yes, cancel AHEAD")
+        .doesNotContain("Ended …", "hPa", "ft STD");
+
+    declare(page + "/amend", "when=-3");
+    assertThat(render("GET", page, Map.of())).contains("End flight …", "Yes, end AHEAD");
+
+    execute(new NoticeRequest.ChangeState(flight("AHEAD").entity(), NoticeStatus.ACTIVATED, 2));
+    assertThat(render("GET", page, Map.of())).contains("Ended …");
+    execute(new NoticeRequest.ChangeState(flight("AHEAD").entity(), NoticeStatus.ENDED, 2));
+  }
+
+  /** Declares an area of South for an hour, and returns its name on North's pages. */
+  private static String southDeclares(String where, String floor, String ceiling, int minutes) {
+    var area =
+        new NoticeRequest.Volume(
+            List.of(where), null, floor, ceiling, "+" + minutes, "+" + (minutes + 60), null);
+    var reply =
+        south.submit(
+            NoticeRequest.Declare.builder("transit").label(where).volumes(List.of(area)).build());
+    assertThat(reply.done()).as(reply.toString()).isTrue();
+    String entity =
+        south.notices().notices(false).stream()
+            .filter(each -> where.equals(each.label()))
+            .findFirst()
+            .orElseThrow()
+            .entity();
+    TwoPartyLine.awaitJson(line.northData, "notice list", all -> all.toString().contains(entity));
+    return FlightText.nameOf(north.notices().notice(entity).orElseThrow());
+  }
+
+  @Test
+  void checkDrawsOnlyWhatTheSortieMeetsAndNamesItAsAFlight() {
+    String met = southDeclares("10 NM around Chur", "FL180", "FL190", 900);
+    String above = southDeclares("9 NM around Thun", "FL400", "FL410", 900);
+    declare("/notices/new", "label=OWN&where=5 NM around Chur&levels=FL200-210&when=+900 for 1 h");
+
+    String page = submit("/notices/new", "/act/notices", "do=check&when=+900&" + ROWS);
+
+    assertThat(page)
+        .contains("Meets 1 of your flights", "The flight crosses the airspace of " + met)
+        .containsPattern("The others will see: [^.]*GND–FL2");
+    assertThat(page.replaceFirst("(?s).*data-figure=\"([^\"]*)\".*", "$1"))
+        .contains(met)
+        .doesNotContain(above);
+  }
+
+  @Test
+  void readyGivesTheLevelsOfAConflictAtTheBaseFromTheGround() {
+    southDeclares("5 NM around 46.5N 6.3E", "GND", "FL100", 2);
+    declare(
+        "/notices/new",
+        "label=BASE&when=+2&where=Geneva, CH [take off 1411 ft, 120 kt] to 46.5N 6.3E [FL050, land 1400 ft]");
+    FlightViews.Notice flight = flight("BASE");
+
+    execute(new NoticeRequest.Ready(flight.entity()));
+
+    assertThat(north.departures().takeOff(flight.entity()).orElseThrow().toString())
+        .contains("is in the way at GND–FL0");
+    execute(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ENDED, flight.version()));
+  }
+
+  @Test
+  void alternativeOfAnAreaKeepsTheReferenceInWhichItWasTyped() {
+    southDeclares("5 NM around Basel, CH", "4000 ft AMSL", "5000 ft AMSL", 750);
+
+    assertThat(
+            submit(
+                "/notices/new",
+                "/act/notices",
+                "do=check&where=5 NM around Basel, CH&levels=5000 ft AMSL to 6000 ft AMSL"
+                    + "&when=+750 for 1 h"))
+        .containsPattern("Free alternative: [^(]*\\(\\d+ ft AMSL–\\d+ ft AMSL,");
   }
 
   @Test

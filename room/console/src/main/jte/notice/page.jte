@@ -66,7 +66,7 @@
       @template.notice.levels(page, notice, conflicts.stream().anyMatch(each -> NoticePage.isOpen(page, each)))
       @if(flight.sortie().isPresent())
         @template.notice.legs(page, flight.sortie().get())
-        @template.notice.profile(page, flight.sortie().get())
+        @template.notice.profile(page, flight.sortie().get(), conflicts.stream().filter(each -> NoticePage.isOpen(page, each)).limit(10).toList())
       @endif
       !{var open = conflicts.stream().filter(each -> each.state() != ConflictState.CLEARED).toList();}
       !{boolean isPast = notice.state() == NoticeStatus.ENDED || (notice.state() == NoticeStatus.ACCEPTED && notice.end().isBefore(page.now()));}
@@ -79,7 +79,7 @@
           @template.part.fact(page.text("flight.position"), page.localise(LocationText.describeLocation(page, notice)))
           @if(notice.broad() != null)@template.part.fact(page.text("broad.squares"), Format.isolateWrappableValue(String.join(" ", notice.broad().squares())))@endif
           <dt>${page.text("flight.recorded")}</dt>
-          <dd>${hotline.console.present.LevelText.of(notice.band())} · ${Format.periodHtml(notice.start(), notice.end(), page.now())}</dd>
+          <dd>${Format.isolateValue(hotline.console.present.LevelText.flyable(notice.band()))} · ${Format.periodHtml(notice.start(), notice.end(), page.now())}</dd>
           @if(notice.release().isEmpty())@template.part.fact(page.text("notice.released"), page.text("notice.nobody"))@endif
         </dl>
         @template.language.notice(page, notice, conflicts)

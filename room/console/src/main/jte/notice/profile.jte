@@ -1,8 +1,8 @@
-<%-- The profile of a sortie. --%>
+<%-- The profile of a sortie, with the given conflicts. --%>
+@import hotline.console.sideview.SortieProfile
 @param hotline.console.page.PageContext page
 @param hotline.api.view.EnteredSortie sortie
-!{var label = page.text("sortie.profile");}
+@param java.util.List<hotline.api.view.FlightViews.Conflict> conflicts = java.util.List.of()
 <div class="side-figure sortie-profile">
-  @template.part.sideChart(hotline.console.sideview.SortieProfile.of(sortie), description = label)
-  <p class="note">${label}</p>
+  @template.part.sideChart(SortieProfile.of(page, sortie, conflicts), description = page.text("sortie.profile"))
 </div>

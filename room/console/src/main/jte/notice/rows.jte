@@ -43,7 +43,7 @@
     <summary>${page.text("sortie.rows.more")}</summary>
     <div class="fields">
       @for(String name : SortieRows.OPTIONAL_FIELDS)
-        @template.notice.input(page.word("sortie.field", name), name, rows.value(name))
+        @template.notice.input(page.word("sortie.field", name), name, rows.value(name), example = page.text("sortie.field.example", SortieRows.EXAMPLES.get(name)))
       @endfor
     </div>
   </details>

@@ -22,6 +22,7 @@
 @param hotline.text.Sentence terrain = null
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
+!{var ownFlights = result == null || result.ownFlights() == null ? java.util.List.<String>of() : result.ownFlights();}
 !{var map = checked == null ? null : new DraftMap(page, checked);}
 <section class="pane verdict${checked == null && refused == null ? " unchecked" : ""}" id="check" data-outline="${outline}" data-route="${isRoute ? "true" : null}"
          data-figure="${map == null ? null : map.toJson()}" data-stays="${sortie == null ? null : hotline.console.map.Outlines.of(sortie.stays()).toString()}"
@@ -40,8 +41,11 @@
             ? page.text("profile.not-checked", page.line().urgentProfile().displayName())
             : page.text("notice.check.clear", Format.clockTime(page.now()))}
       @endif
+      @if(!ownFlights.isEmpty())${AlarmShapes.renderLabelledShape("p3", page.text("notice.check.own", ownFlights.size()))}@endif
     </h2>
-    @for(var conflict : checked.conflicts().stream().limit(10).toList())
+    @if(checked.terrain() != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(checked.terrain()))}</p>@endif
+    @if(sortie != null)@template.notice.profile(page, sortie, map.conflicts())@endif
+    @for(var conflict : map.conflicts())
       <p>
         ${page.word("notice.conflict", conflict.certainty())} · ${page.partyBadge(conflict.otherParty(), false)}
         <a href="${page.noticeUrl(conflict.otherEntity())}">${Format.isolateValue(TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</a>
@@ -50,7 +54,6 @@
         @if(conflict.place() != null)· ${PlaceName.of(page, conflict.place())}@endif
       </p>
     @endfor
-    @if(checked.terrain() != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(checked.terrain()))}</p>@endif
     @if(checked.levels() != null)@template.notice.draftLevels(page, checked.levels(), typed, result)@endif
     @if(result != null)
       <p id="advice">${page.localise(hotline.console.notice.ObstacleForm.summaryWithoutObstacles(result))}</p>
@@ -67,7 +70,6 @@
     @for(var covered : seen.covered())
       <p>${page.text("notice.condition-of", Format.party(covered.party()))}: ${page.localise(hotline.api.input.FamiliarNotation.of(covered.why()))}</p>
     @endfor
-    @if(sortie != null)@template.notice.profile(page, sortie)@endif
     <div class="stack tight" id="seen">
       @if(checked.broad() != null)
         @if(sortie != null && !new hotline.console.notice.SortieRows(typed.form()).isPresent())
@@ -77,19 +79,19 @@
       @else
         !{var times = Format.periodHtml(seen.start(), seen.end(), page.now());}
         @if(!page.hasUrgentProfile())
-          <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), LevelText.of(seen.band()), times)}
+          <p>${page.text("notice.check.seen", seen.category(), FlightText.of(page, seen).where(), Format.isolateValue(LevelText.flyable(seen.band())), times)}
             <b>${page.localise(checked.disclosure())}</b></p>
         @endif
         @for(var opens : checked.opens())<p>${page.text("notice.check.opens", Format.party(opens.party()))}</p>@endfor
       @endif
       <div class="still">${map.renderDrawing()}</div>
-      @if(map.omittedFlights() > 0)<p class="note">${page.text("map.draft.omitted", map.omittedFlights())}</p>@endif
     </div>
     @if(checked.route() != null && isRoute && sortie == null)
       @template.part.details(page, body = @`<p id="corridor">${page.localise(checked.route())}</p>`)
     @endif
   @elseif(refused != null)
     <h2 id="check-said">${AlarmShapes.renderLabelledShape("p2", page.localise(refused.sentence()))}</h2>
+    @if(sortie != null)@template.notice.profile(page, sortie)@endif
     @template.notice.obstacles(page, crossed, typed = typed)
     @if(terrain != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(terrain))}</p>@endif
     @if(levels != null)@template.notice.draftLevels(page, levels, typed, null)@endif

@@ -47,7 +47,7 @@ public final class ArrangementPhrases {
         "arrangement.region",
         region.radiusMm() / NAUTICAL_MILE_MM,
         PlaceName.of(page, region.centre()),
-        LevelText.of(region.band()),
+        Format.isolateValue(LevelText.flyable(page, region.band(), region.centre())),
         Format.periodHtml(region.start(), region.end(), page.now()));
   }
 

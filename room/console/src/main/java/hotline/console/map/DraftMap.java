@@ -1,56 +1,26 @@
 package hotline.console.map;
 
-import com.google.common.geometry.S1Angle;
-import com.google.common.geometry.S2LatLngRect;
 import hotline.api.view.BroadViews;
+import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
-import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * What the map of the flight form shows around a draft: the area that other parties will see, the
- * conflicts, and the flights that are near it during its time. It reads only what this node already
- * knows, so nothing is sent. An instance is used for a single request.
+ * flights of theirs that the draft meets or may meet, and the places of its conflicts. All other
+ * flights are left out, because on a busy day they would hide the route. The map reads only what
+ * this node already knows, so nothing is sent.
  */
-public final class DraftMap {
-  private static final int FLIGHTS_MAX = 20;
-  private static final Duration TIME_MARGIN = Duration.ofMinutes(15);
-  private static final S1Angle DISTANCE_MARGIN = S1Angle.degrees(20.0 / 60);
+public record DraftMap(PageContext page, NoticePreview preview) {
+  /** The number of conflicts that the form shows. */
+  private static final int CONFLICTS_MAX = 10;
 
-  private final PageContext page;
-  private final NoticePreview preview;
-  private final List<FlightViews.Notice> nearby;
-
-  public DraftMap(PageContext page, NoticePreview preview) {
-    this.page = page;
-    this.preview = preview;
-    FlightViews.Notice draft = preview.seen();
-    S2LatLngRect area = Outlines.boundsOf(List.of(draft)).expandedByDistance(DISTANCE_MARGIN);
-    Set<String> inConflict =
-        preview.conflicts().stream()
-            .map(FlightViews.Conflict::otherEntity)
-            .collect(Collectors.toSet());
-    nearby =
-        page.upcomingNotices()
-            .filter(each -> !each.entity().equals(draft.entity()))
-            .filter(each ->
-                inConflict.contains(each.entity())
-                    || (each.start().isBefore(draft.end().plus(TIME_MARGIN))
-                        && each.end().isAfter(draft.start().minus(TIME_MARGIN))
-                        && Outlines.boundsOf(List.of(each)).intersects(area)))
-            .sorted(Comparator.comparing(each -> !inConflict.contains(each.entity())))
-            .toList();
-  }
-
-  /** Returns the number of nearby flights for which the map has no room. */
-  public int omittedFlights() {
-    return Math.max(0, nearby.size() - FLIGHTS_MAX);
+  /** Returns the conflicts that the map shows, soonest first. */
+  public List<FlightViews.Conflict> conflicts() {
+    return preview.conflicts().stream().limit(CONFLICTS_MAX).toList();
   }
 
   /** Returns the data of a {@link MapFigure}, which {@code air-picture.js} draws. */
@@ -62,11 +32,15 @@ public final class DraftMap {
     } else {
       figure.addBlocks(broad.blocks(), broad.flight().privateVolumes());
     }
-    nearby.stream().limit(FLIGHTS_MAX).forEach(figure::addNeighbour);
-    preview.conflicts().stream()
-        .filter(each -> each.place() != null)
-        .limit(FLIGHTS_MAX)
-        .forEach(each -> figure.addMarker("conflict", "", MapData.toLatLng(each.place())));
+    for (FlightViews.Conflict conflict : conflicts()) {
+      // A possible conflict can be anywhere in the other flight's cells.
+      page.findNotice(conflict.otherEntity())
+          .ifPresent(
+              conflict.certainty() == Certainty.EXACT ? figure::addNeighbour : figure::addFlight);
+      if (conflict.place() != null) {
+        figure.addMarker("conflict", "", MapData.toLatLng(conflict.place()));
+      }
+    }
     return figure.toJson();
   }
 

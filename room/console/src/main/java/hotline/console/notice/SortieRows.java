@@ -32,6 +32,16 @@ public record SortieRows(Map<String, List<String>> fields) {
   public static final List<String> OPTIONAL_FIELDS =
       List.of("rate", "descent", "width", "margin", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
 
+  /** A value for each optional field, which shows its unit. */
+  public static final Map<String, String> EXAMPLES =
+      Map.ofEntries(
+          Map.entry("rate", "2000 ft/min"),
+          Map.entry("descent", "900 ft/min"),
+          Map.entry("width", "6 NM"),
+          Map.entry("margin", "5 min"),
+          Map.entry(TAKE_OFF_ELEVATION, "1465 ft"),
+          Map.entry(LANDING_ELEVATION, "1465 ft"));
+
   private static final Map<String, Item> OPTIONS =
       Map.of(
           "rate", Item.RATE, "descent", Item.DESCENT, "width", Item.WIDTH, "margin", Item.MARGIN);
@@ -182,11 +192,13 @@ public record SortieRows(Map<String, List<String>> fields) {
       if (row.find(Item.STAY).isPresent()) {
         cells.put(
             "stay-" + number,
-            Stream.of(Item.STAY, Item.RADIUS)
-                .map(row::find)
+            Stream.of(
+                    row.find(Item.STAY),
+                    row.find(Item.RADIUS),
+                    row.find(Item.FIXED).map(Item.FIXED::write))
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", ")));
-        rest = rest.without(Item.STAY).without(Item.RADIUS);
+        rest = rest.without(Item.STAY).without(Item.RADIUS).without(Item.FIXED);
       }
       cells.put("level-" + number, write(rest.items()));
     }

@@ -1,5 +1,6 @@
 package hotline.console.page;
 
+import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.FlightViews;
@@ -135,7 +136,13 @@ public record FormResult(
       return Sentence.of(
           needsAttention() ? "result.sent" : isQueued() ? "result.queued" : "result.done");
     }
-    return Sentence.of(isPreview() ? "result.draft" : "result.refused");
+    return Sentence.of(
+        switch (code()) {
+          case PREVIEW_CODE -> "result.draft";
+          case RefusalCodes.NO_SHIFT -> "result.no-move";
+          case RefusalCodes.NOT_KNOWN -> "result.not-known";
+          default -> "result.refused";
+        });
   }
 
   /**

@@ -21,21 +21,19 @@ public final class LevelText {
 
   /**
    * Formats a band. Pressure altitudes are rounded outward to flight levels, so that the text
-   * contains the whole band.
+   * contains the whole band. A floor below FL000, which the margins give to a take-off or a
+   * landing, becomes {@code GND}.
    */
   public static String text(FlightViews.Band band) {
     if (!band.atStandardPressure()) {
       String[] limits = band.text().split("–", 2);
       return range(limits[0], limits[limits.length - 1]);
     }
-    String floor =
-        band.startsAtGround()
-            ? "GND"
-            : pressureLevel(Math.floorDiv(band.floor(), FEET_PER_FLIGHT_LEVEL));
+    String floor = band.floor() < 0 ? "GND" : pressureLevel(band.floor() / FEET_PER_FLIGHT_LEVEL);
     String ceiling =
         band.hasNoCeiling()
             ? "UNL"
-            : pressureLevel(Math.ceilDiv(band.ceiling(), FEET_PER_FLIGHT_LEVEL));
+            : pressureLevel(Math.max(0, Math.ceilDiv(band.ceiling(), FEET_PER_FLIGHT_LEVEL)));
     return range(floor, ceiling);
   }
 
@@ -57,9 +55,14 @@ public final class LevelText {
     return pressureLevel(Math.round(feet / FEET_PER_FLIGHT_LEVEL));
   }
 
-  /** Formats the pressure altitudes of aircraft as a range of the nearest flight levels. */
+  /**
+   * Formats planned pressure altitudes as a range of the nearest flight levels, or from {@code GND}
+   * if it begins below FL000.
+   */
   public static String nearestLevels(double lowestFeet, double highestFeet) {
-    return range(nearestLevel(lowestFeet), nearestLevel(highestFeet));
+    return range(
+        Math.round(lowestFeet / FEET_PER_FLIGHT_LEVEL) < 0 ? "GND" : nearestLevel(lowestFeet),
+        nearestLevel(Math.max(0, highestFeet)));
   }
 
   /** Joins two levels, or returns one of them if they are the same. */

@@ -72,11 +72,14 @@ record FlightTraces(PageContext page, Instant start, Instant end) {
 
   private static Block block(Band band, Instant from, Instant to, SuggestedMove move) {
     double offset = move.feet();
+    // A floor that is shown as GND must not extend the axis below sea level.
+    boolean isGround = band.startsAtGround() || (band.atStandardPressure() && band.floor() < 0);
+    double ceiling = band.toFeet(band.ceiling());
     return new Block(
         from.plusSeconds(move.seconds()),
         to.plusSeconds(move.seconds()),
-        band.toFeet(band.floor()) + offset,
-        band.toFeet(band.ceiling()) + offset);
+        (isGround && ceiling > 0 ? 0 : band.toFeet(band.floor())) + offset,
+        ceiling + offset);
   }
 
   /**

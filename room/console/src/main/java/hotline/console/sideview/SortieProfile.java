@@ -1,9 +1,15 @@
 package hotline.console.sideview;
 
+import hotline.alarms.TitleNames;
+import hotline.api.view.Certainty;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Kind;
 import hotline.api.view.EnteredSortie.Leg;
 import hotline.api.view.EnteredSortie.Span;
+import hotline.api.view.FlightViews.Band;
+import hotline.api.view.FlightViews.Conflict;
+import hotline.console.page.PageContext;
+import hotline.console.page.Texts;
 import hotline.console.sideview.SideChart.Block;
 import hotline.console.sideview.SideChart.Sample;
 import java.time.Duration;
@@ -11,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Charts the volumes of a sortie, and a line that joins the levels of its legs. */
 public final class SortieProfile {
@@ -19,13 +26,35 @@ public final class SortieProfile {
 
   private SortieProfile() {}
 
-  public static SideChart of(EnteredSortie sortie) {
-    SideChart.Trace trace = traceOf(sortie, "sortie", "");
+  /** Charts a sortie, and the period and the levels of each of its exact conflicts. */
+  public static SideChart of(PageContext page, EnteredSortie sortie, List<Conflict> conflicts) {
+    SideChart.Trace own = traceOf(sortie, "sortie", Texts.plainText("sortie.profile.key"));
+    Stream<SideChart.Trace> met =
+        conflicts.stream()
+            .filter(each -> each.certainty() == Certainty.EXACT)
+            .map(each -> traceOf(page, each));
+    List<SideChart.Trace> traces = Stream.concat(met, Stream.of(own)).toList();
+    List<Block> blocks = traces.stream().flatMap(each -> each.blocks().stream()).toList();
     return new SideChart(
-        Collections.min(trace.blocks().stream().map(Block::start).toList()),
-        Collections.max(trace.blocks().stream().map(Block::end).toList()),
+        Collections.min(blocks.stream().map(Block::start).toList()),
+        Collections.max(blocks.stream().map(Block::end).toList()),
         usesFlightLevels(sortie),
-        List.of(trace));
+        traces);
+  }
+
+  private static SideChart.Trace traceOf(PageContext page, Conflict conflict) {
+    Band band = conflict.overlapBand();
+    Block overlap =
+        new Block(
+            conflict.overlapStart(),
+            conflict.overlapEnd(),
+            drawn((long) band.toFeet(band.floor())),
+            drawn((long) band.toFeet(band.ceiling())));
+    return new SideChart.Trace(
+        "other " + page.partyStyleCode(conflict.otherParty()),
+        TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()),
+        List.of(overlap),
+        List.of());
   }
 
   static SideChart.Trace traceOf(EnteredSortie sortie, String style, String label) {

@@ -10,7 +10,9 @@
   const CORNERS_MAX = Number(where.dataset.pointsMax ?? 50);
 
   const drafted = new ol.source.Vector();
-  map.addLayer(new ol.layer.Vector({ source: drafted, style: () => new ol.style.Style({ stroke: stroke(ink().text, 3) }) }));
+  // The draft lies above the airspace (layer 2) and below the markers (layer 3), and has a halo.
+  const draftedStyle = () => [[ink().pane, 7], [ink().text, 3]].map(([colour, width], zIndex) => new ol.style.Style({ stroke: stroke(colour, width), zIndex }));
+  map.addLayer(new ol.layer.Vector({ source: drafted, style: draftedStyle, zIndex: 2.5 }));
 
   const obstacles = new ol.source.Vector();
   const obstacleStyle = () => new ol.style.Style({ stroke: new ol.style.Stroke({ color: ink().text, width: 2, lineDash: [8, 5] }) });
@@ -28,7 +30,7 @@
     const closed = ring(JSON.parse(outline));
     drafted.addFeature(new ol.Feature(route ? new ol.geom.LineString(closed[0].slice(0, -1)) : new ol.geom.Polygon(closed)));
     drafted.addFeatures(JSON.parse(stays || "[]").map((each) => new ol.Feature(new ol.geom.Polygon(ring(each)))));
-    map.getView().fit(drafted.getExtent(), { padding: [60, 60, 60, 60], maxZoom: 9, size: map.getSize() });
+    map.getView().fit(drafted.getExtent(), { padding: [40, 40, 40, 40], maxZoom: 9, size: map.getSize() });
   }
   hotline.on("hotline:checked", show);
   show();

@@ -29,6 +29,15 @@ class SortieRowsTest {
   }
 
   @Test
+  void fixedPlaceIsShownWithItsStay() {
+    String text = "A [250 kt] to B [FL100] to B [FL100, stay 40 min, radius 10 NM, fixed]";
+
+    assertThat(rowsOf(text).value("stay-3")).isEqualTo("40 min, 10 NM, fixed");
+    assertThat(rowsOf(text).value("level-3")).isEqualTo("FL100");
+    assertThat(rowsOf(text).text()).isEqualTo(text);
+  }
+
+  @Test
   void rowsFollowATextThatAChoiceHasRaised() {
     SortieRows rows = rowsOf("A [take off] to B [FL100] to B [FL080-090, stay 9 min, 5 NM]");
     rows.fields()

@@ -2,6 +2,7 @@ package hotline.console.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.text.Sentence;
 import java.util.List;
@@ -16,6 +17,15 @@ class FormResultTest {
 
     assertThat(result.heading()).hasToString("Search finished");
     assertThat(result.needsAttention()).isFalse();
+  }
+
+  @Test
+  void searchWithoutAResultIsNotHeadedAsARefusal() {
+    assertThat(FormResult.refused(RefusalCodes.NO_SHIFT, "None.").heading())
+        .hasToString("No move found");
+    assertThat(FormResult.refused(RefusalCodes.NOT_KNOWN, "No answer.").heading())
+        .hasToString("Check incomplete, nothing changed");
+    assertThat(FormResult.refused("busy", "Busy.").heading()).hasToString("Refused");
   }
 
   @Test

@@ -25,6 +25,7 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,9 @@ final class AlternativeRequests {
     String levels =
         moved != null && followsTerrain(moved, first)
             ? MovedLevels.of(typedLevelsOf(moved).toList(), 0)
-            : describeLevels(move.route().volumes(), route != null);
+            : convertedLevelsOf(original)
+                .map(typed -> MovedLevels.of(typed, move.feet()))
+                .orElseGet(() -> describeLevels(move.route().volumes(), route != null));
     return describe(move, levels, start, end, request);
   }
 
@@ -141,6 +144,16 @@ final class AlternativeRequests {
   private static boolean followsTerrain(NoticeRequest.Route route, ExactVolume first) {
     return first.volume().heights().datum() == Datum.W84
         && typedLevelsOf(route).noneMatch(BandReader::isExact);
+  }
+
+  /** Returns the typed floor and ceiling of a single area, if the node had to convert them. */
+  private static Optional<List<String>> convertedLevelsOf(NoticeRequest.Declare flight) {
+    return Optional.of(flight.volumes())
+        .filter(volumes -> flight.route() == null && volumes.size() == 1)
+        .map(List::getFirst)
+        .filter(area -> area.path() == null)
+        .map(area -> List.of(area.floor(), area.ceiling()))
+        .filter(levels -> !levels.stream().allMatch(BandReader::isExact));
   }
 
   private static Stream<String> typedLevelsOf(NoticeRequest.Route route) {

@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.airspace.TimeInterval;
 import hotline.alarms.TitleNames;
+import hotline.api.input.RoundedLevels;
 import hotline.api.view.BroadViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
@@ -74,7 +75,8 @@ final class BroadFlights {
             "broad.learns",
             squares.size(),
             airspace.declared().stream()
-                .map(each -> PlaceText.describeBand(each.volume().heights()).text())
+                .map(
+                    each -> RoundedLevels.anywhere(PlaceText.describeBand(each.volume().heights())))
                 .distinct()
                 .toList(),
             Micros.toInstant(times.startUs()),

@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.alarms.TitleNames;
 import hotline.api.RefusedException;
+import hotline.api.input.RoundedLevels;
 import hotline.flight.Departure;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
@@ -310,7 +311,8 @@ final class TakeOffSurvey {
             Sentence.of(
                 "take-off.why.other",
                 identifier,
-                new TitleNames.Identifier(PlaceText.describeBand(each.heights()).text()),
+                new TitleNames.Identifier(
+                    RoundedLevels.anywhere(PlaceText.describeBand(each.heights()))),
                 Micros.toInstant(each.times().startUs())))
         .orElseGet(() -> Sentence.of("take-off.why.held", identifier));
   }

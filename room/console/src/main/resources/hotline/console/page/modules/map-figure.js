@@ -16,6 +16,7 @@ const NANODEGREES_PER_UNIT = 10_000;
  * @property {(MarkerSource & { symbol: MapMarker["symbol"], position: number[] })[]} markers
  * @property {{ at: number, level: string, track?: number, position: number[] }[]} reports
  * @property {MapTerms} terms
+ * @property {boolean} [dimmed] whether everything but the prominent items is dimmed
  */
 
 /** @param {number[]} latLng */
@@ -25,7 +26,7 @@ const toPoints = (latLng) => path(latLng.map((value) => value * NANODEGREES_PER_
  * @param {Figure} figure
  * @returns {MapScene}
  */
-export function toScene({ items, markers, reports }) {
+export function toScene({ items, markers, reports, dimmed = false }) {
   return {
     shapes: items.flatMap(({ style, prominent, rings, lines, ...item }, index) => {
       const flight = { ...item, key: String(index) };
@@ -56,7 +57,7 @@ export function toScene({ items, markers, reports }) {
     })),
     encounters: [],
     focus: [],
-    dimmed: false,
+    dimmed,
     isUnseen: () => false,
   };
 }
