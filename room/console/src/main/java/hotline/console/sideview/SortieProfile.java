@@ -26,34 +26,39 @@ public final class SortieProfile {
 
   private SortieProfile() {}
 
-  /** Charts a sortie, and the period and the levels of each of its exact conflicts. */
+  /** Charts a sortie, and marks where its exact conflicts are. */
   public static SideChart of(PageContext page, EnteredSortie sortie, List<Conflict> conflicts) {
     SideChart.Trace own = traceOf(sortie, "sortie", Texts.plainText("sortie.profile.key"));
     Stream<SideChart.Trace> met =
         conflicts.stream()
             .filter(each -> each.certainty() == Certainty.EXACT)
-            .map(each -> traceOf(page, each));
-    List<SideChart.Trace> traces = Stream.concat(met, Stream.of(own)).toList();
-    List<Block> blocks = traces.stream().flatMap(each -> each.blocks().stream()).toList();
+            .map(each -> traceOf(page, each, own.blocks()))
+            .filter(each -> !each.blocks().isEmpty());
     return new SideChart(
-        Collections.min(blocks.stream().map(Block::start).toList()),
-        Collections.max(blocks.stream().map(Block::end).toList()),
+        Collections.min(own.blocks().stream().map(Block::start).toList()),
+        Collections.max(own.blocks().stream().map(Block::end).toList()),
         usesFlightLevels(sortie),
-        traces);
+        Stream.concat(met, Stream.of(own)).toList());
   }
 
-  private static SideChart.Trace traceOf(PageContext page, Conflict conflict) {
+  /** Returns the parts of the sortie's airspace within the period and the levels of a conflict. */
+  private static SideChart.Trace traceOf(PageContext page, Conflict conflict, List<Block> sortie) {
     Band band = conflict.overlapBand();
-    Block overlap =
-        new Block(
-            conflict.overlapStart(),
-            conflict.overlapEnd(),
-            drawn((long) band.toFeet(band.floor())),
-            drawn((long) band.toFeet(band.ceiling())));
+    List<Block> overlap =
+        sortie.stream()
+            .map(each ->
+                new Block(
+                    Collections.max(List.of(each.start(), conflict.overlapStart())),
+                    Collections.min(List.of(each.end(), conflict.overlapEnd())),
+                    Math.max(each.floorFeet(), band.toFeet(band.floor())),
+                    Math.min(each.ceilingFeet(), band.toFeet(band.ceiling()))))
+            .filter(
+                each -> each.start().isBefore(each.end()) && each.floorFeet() <= each.ceilingFeet())
+            .toList();
     return new SideChart.Trace(
-        "other " + page.partyStyleCode(conflict.otherParty()),
+        "in-conflict " + page.partyStyleCode(conflict.otherParty()),
         TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()),
-        List.of(overlap),
+        overlap,
         List.of());
   }
 

@@ -15,7 +15,7 @@
   map.addLayer(new ol.layer.Vector({ source: drafted, style: draftedStyle, zIndex: 2.5 }));
 
   const obstacles = new ol.source.Vector();
-  const obstacleStyle = () => new ol.style.Style({ stroke: new ol.style.Stroke({ color: ink().text, width: 2, lineDash: [8, 5] }) });
+  const obstacleStyle = () => new ol.style.Style({ stroke: new ol.style.Stroke({ color: ink().text, width: 1, lineDash: [8, 5] }) });
   map.addLayer(new ol.layer.Vector({ source: obstacles, style: obstacleStyle }));
 
   function show() {
