@@ -9,8 +9,11 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.ArrangementViews.ArrangementForm;
+import hotline.api.view.Certainty;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.console.Console;
@@ -21,10 +24,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,9 +38,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests what the day board sends to another party, on two real nodes. */
+/** Tests what the day board sends, and which choices it applies, on two real nodes. */
 @GateTest
 class DayBoardTest {
+  private static final AtomicInteger AREAS = new AtomicInteger();
+
   @TempDir static Path folder;
   private static TwoPartyLine line;
   private static LineApi north;
@@ -55,14 +63,25 @@ class DayBoardTest {
 
   private static FlightViews.Notice declare(
       LineApi node, String label, String place, String time, boolean broad) {
+    return declareArea(node, label, place, "FL100 FL110 " + time + " 10", broad);
+  }
+
+  /** Declares an area whose extent is given as its floor, ceiling, start and minutes. */
+  private static FlightViews.Notice declare(LineApi node, String place, String extent) {
+    return declareArea(node, "AREA" + AREAS.incrementAndGet(), place, extent, false);
+  }
+
+  private static FlightViews.Notice declareArea(
+      LineApi node, String label, String place, String extent, boolean broad) {
+    List<String> parts = List.of(extent.split(" ", -1));
     var area =
         new NoticeRequest.Volume(
             List.of("3 NM around " + place),
             null,
-            "FL100",
-            "FL110",
-            "2030-03-04T" + time + "Z",
-            "for 10 min",
+            parts.get(0),
+            parts.get(1),
+            "2030-03-04T" + parts.get(2) + "Z",
+            "for " + parts.get(3) + " min",
             null);
     var reply =
         node.submit(
@@ -118,11 +137,13 @@ class DayBoardTest {
     List<Object> before = traces();
 
     assertThat(select(own, 0, 0))
-        .contains("As declared")
-        .doesNotContain("/reschedule", "value=\"ACTIVATED\"");
-    assertThat(select(own, 2_000, 0)).contains("trace proposed", "/reschedule");
-    assertThat(select(own, 0, 2_700)).contains("trace proposed", "does not know exactly");
-    assertThat(select(own, Long.MIN_VALUE, 7)).contains("As declared");
+        .contains("No known conflict")
+        .doesNotContain("id=\"finding", "/reschedule", "value=\"ACTIVATED\"");
+    assertThat(select(own, 2_000, 0)).contains("FL120–130", "/reschedule");
+    assertThat(select(own, 0, 2_700)).contains("data-count=\"?\"", "does not know exactly");
+    assertThat(select(own, Long.MIN_VALUE, 7))
+        .contains("id=\"outlook")
+        .doesNotContain("id=\"finding");
     assertThat(outlook(own, 0).times()).hasSize(broad ? 9 : 121);
     assertThat(outlook(own, 2_700).chosen().finding()).isEqualTo(Finding.NOT_KNOWN);
     assertThat(traces()).isEqualTo(before);
@@ -131,14 +152,132 @@ class DayBoardTest {
     assertThat(refused.code()).isEqualTo(RefusalCodes.MOVE_CONFLICTS);
     assertThat(south.disclosures().disclosures(1_000)).isNotEqualTo(before.get(1));
     assertThat(outlook(own, 2_700).chosen().finding()).isEqualTo(Finding.CONFLICT);
-    assertThat(select(own, 0, 2_700)).contains("In the way").doesNotContain("/reschedule");
+    assertThat(select(own, 0, 2_700))
+        .contains("It would create a conflict")
+        .doesNotContain("/reschedule");
 
     Cli.runSuccessfully(
         "notice", "reschedule", "--data", line.northData, own.entity(), "--seconds", "-1800");
     assertThat(outlook(own, 0).takeOff()).isEqualTo("2030-03-04T09:32:00Z");
     assertThat(select(own, 2_000, 0))
         .as("a choice for the earlier version")
-        .contains("As declared");
+        .contains("id=\"outlook")
+        .doesNotContain("id=\"finding");
+  }
+
+  /** Waits until a flight has so many conflicts, and South has sent its message about each. */
+  private static List<FlightViews.Conflict> awaitConflicts(FlightViews.Notice own, int count) {
+    Supplier<List<FlightViews.Conflict>> found =
+        () ->
+            north.conflicts().conflicts(false).stream()
+                .filter(each -> each.ownEntity().equals(own.entity()))
+                .toList();
+    Await.atMost(Duration.ofMinutes(1))
+        .until(
+            () ->
+                found.get().size() == count
+                    && found.get().stream()
+                        .allMatch(
+                            it -> it.certainty() == Certainty.EXACT && it.messageId() != null),
+            "the conflicts");
+    return found.get();
+  }
+
+  private static FlightViews.Conflict conflictWith(
+      FlightViews.Notice other, List<FlightViews.Conflict> all) {
+    return all.stream()
+        .filter(it -> it.otherEntity().equals(other.entity()))
+        .findAny()
+        .orElseThrow();
+  }
+
+  /** Asserts that the node refuses a move that leaves one of two conflicts, and the board too. */
+  private static void assertPartialMoveIsRefused(
+      FlightViews.Notice own, long feet, long seconds, String why) {
+    var reply =
+        north.submit(new NoticeRequest.Reschedule(own.entity(), feet, seconds, null, 1, true));
+
+    assertThat(reply.code()).as(reply.toString()).isEqualTo(RefusalCodes.MOVE_CONFLICTS);
+    assertThat(reply.sentence().toString()).contains(why);
+    assertThat(select(own, feet, seconds))
+        .contains("</b> 1 conflict.", why)
+        .doesNotContain("/reschedule");
+  }
+
+  @Test
+  void partialMoveIsAppliedOnRequestAndAnswersOnlyTheConflictThatItEnds() {
+    var below = declare(south, "40N 10E", "FL090 FL100 09:00 180");
+    var deep = declare(south, "40N 10E", "FL050 FL200 09:00 180");
+    var own = declare(north, "40N 10E", "FL100 FL110 10:00 10");
+    List<FlightViews.Conflict> conflicts = awaitConflicts(own, 2);
+    String ended = conflictWith(below, conflicts).messageId();
+    String remaining = conflictWith(deep, conflicts).messageId();
+
+    assertThat(select(own, 2_000, 0))
+        .contains("</b> 1 conflict.", "name=\"partial\"", "name=\"answers\" value=\"" + ended);
+    assertThat(north.submit(new NoticeRequest.Reschedule(own.entity(), 2_000L, 0L, null, 1)).code())
+        .as("a request that does not ask for it")
+        .isEqualTo(RefusalCodes.MOVE_CONFLICTS);
+    var untrue =
+        north.submit(new NoticeRequest.Reschedule(own.entity(), 2_000L, 0L, remaining, 1, true));
+    assertThat(untrue.sentence().toString()).contains("WILCO to a conflict that would remain");
+    var reply =
+        north.submit(new NoticeRequest.Reschedule(own.entity(), 2_000L, 0L, ended, 1, true));
+
+    assertThat(reply.done()).as(reply.toString()).isTrue();
+    assertThat(awaitConflicts(own, 1).getFirst().otherEntity()).isEqualTo(deep.entity());
+  }
+
+  @Test
+  void partialMoveMustNotLengthenAConflict() {
+    declare(south, "42N 10E", "FL100 FL110 09:52 10");
+    declare(south, "42N 10E", "FL100 FL110 10:08 30");
+    var own = declare(north, "42N 10E", "FL100 FL110 10:00 10");
+    awaitConflicts(own, 2);
+
+    assertPartialMoveIsRefused(own, 0, 480, "longer or closer");
+  }
+
+  @Test
+  void partialMoveMustNotComeCloserInHeight() {
+    declare(south, "44N 10E", "FL090 FL100 09:00 180");
+    declare(south, "44N 10E", "FL110 FL140 09:00 180");
+    var own = declare(north, "44N 10E", "FL100 FL110 10:00 10");
+    awaitConflicts(own, 2);
+
+    assertPartialMoveIsRefused(own, 2_000, 0, "longer or closer");
+  }
+
+  @Test
+  void partialMoveMustNotTakeThePrivateRouteIntoAFlightThatOnlyTheBlocksMet() {
+    declare(south, "46.2N 20.2E", "FL100 FL110 10:00 3");
+    declare(south, "46.2N 20.2E", "FL100 FL110 10:09 10");
+    var own = declareArea(north, "HIDDEN", "46.2N 20.2E", "FL100 FL110 10:02 3", true);
+    awaitConflicts(own, 2);
+
+    assertPartialMoveIsRefused(own, 0, 900, "longer or closer");
+  }
+
+  @Test
+  void partialMoveMustNotEndTheArrangementOfAConflictThatRemains() {
+    declare(south, "48N 10E", "FL090 FL100 09:00 180");
+    var deep = declare(south, "48N 10E", "FL050 FL200 09:00 180");
+    var own = declare(north, "48N 10E", "FL100 FL110 10:00 10");
+    String conflict = conflictWith(deep, awaitConflicts(own, 2)).reference();
+    var proposed =
+        north.submit(
+            new ArrangementRequest.Propose(
+                conflict, ArrangementForm.LEVELS, "FL100", "FL080", null, null, null));
+    assertThat(proposed.done()).as(proposed.toString()).isTrue();
+    var agreement =
+        new ArrangementRequest.Decide(
+            Objects.requireNonNull(proposed.id()), ArrangementRequest.Step.AGREE);
+    Await.atMost(Duration.ofMinutes(1)).until(() -> south.submit(agreement).done(), "South agrees");
+    Await.atMost(Duration.ofMinutes(1))
+        .until(() -> select(own, 0, 0).contains("conflict-number hollow"), "the hollow number");
+
+    assertThat(outlook(own, 0).chosen().conflicts()).isEqualTo(2);
+    assertPartialMoveIsRefused(own, 2_000, 0, "end the arrangement");
   }
 
   @Test

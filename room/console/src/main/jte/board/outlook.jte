@@ -1,34 +1,50 @@
-<%-- The profile of the selected flight, and the strip of its take-off times. Their links serve a pointer; choice.jte has the same choices for the keyboard. --%>
+<%-- The profile of the selected flight, and beside it a sentence for each conflict and a map. --%>
 @import hotline.api.query.OutlookApi.Finding
-@import hotline.console.sideview.OutlookProfile
 @param hotline.console.page.PageContext page
 @param hotline.console.board.SelectedFlight selected
 !{var outlook = selected.outlook();}
-!{gg.jte.Content description = @`${page.text("board.profile")}@for(var each : outlook.nearby()) · ${page.localise(each.name())}@endfor`;}
-<div class="side-figure">@template.part.sideChart(selected.chart(), description = description)</div>
-<svg class="hide" aria-hidden="true">
-  <pattern id="hatched" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="3" height="6"/></pattern>
-  <pattern id="dotted" width="5" height="5" patternUnits="userSpaceOnUse"><circle cx="2.5" cy="2.5" r="1"/></pattern>
-</svg>
-<div class="take-offs">
-  @if(!selected.hasStarted())
-    <svg class="choices" aria-hidden="true">
-      @for(var stretch : selected.stretches())
-        <g class="${OutlookProfile.styleOf(stretch.first().finding())}"><rect class="finding" x="${stretch.x()}" width="${stretch.width()}" height="24"/></g>
-        @if(stretch.hasLabel())<text x="${stretch.x()}" y="40">${selected.timeAfter(stretch.first().move())}</text>@endif
+!{var profile = selected.profile();}
+<div class="outlook" id="outlook">
+  <div class="flight-profile" dir="ltr">
+    <svg role="img" aria-label="${page.text("board.profile")}">
+      @for(var tick : profile.levelTicks())
+        <line class="grid" x1="0" x2="100%" y1="${tick.position()}" y2="${tick.position()}"/>
+        <text x="-6" y="${tick.position()}" dy="4" text-anchor="end">${tick.label()}</text>
       @endfor
-      <text x="100%" y="40" text-anchor="end">${selected.timeAfter(outlook.times().getLast().move())}</text>
-      @for(var cell : selected.cells())
-        !{var move = cell.first().move();}
-        <a href="${selected.urlOf(move)}" class="${move.equals(selected.move()) ? "chosen" : null}" tabindex="-1"><title>${OutlookProfile.describe(selected.timeAfter(move), cell.first())}</title><rect class="reach" x="${cell.x()}" y="-3" width="${cell.width()}" height="30"/></a>
-        @if(move.seconds() == 0)<rect class="planned" x="${cell.x()}" y="-3" width="3" height="30"/>@endif
+      <line class="axis" x1="0" x2="100%" y1="100%" y2="100%"/>
+      <text x="-6" y="100%" dy="4" text-anchor="end">0</text>
+      @for(var tick : profile.timeTicks())
+        <svg x="${tick.position()}" y="100%"><path class="axis" d="M0 0v4"/><text class="time" y="18" text-anchor="middle">${tick.label()}</text></svg>
+      @endfor
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+        @for(var shape : profile.shapes())<path class="${shape.style()}" d="${shape.path()}"/>@endfor
+      </svg>
+      @for(var now : profile.now().stream().toList())
+        <line class="present" x1="${now.position()}" x2="${now.position()}" y1="0" y2="100%"/>
+        <svg x="${now.position()}" y="100%" class="present"><rect x="-25" y="2" width="50" height="19" rx="3"/><text y="16" text-anchor="middle">${now.label()}</text></svg>
+      @endfor
+      @for(var label : profile.labels())
+        <text class="name ${label.style()}" x="${label.x()}" y="${label.y()}" dy="4" text-anchor="middle">${label.text()}</text>
+      @endfor
+      @for(var mark : profile.marks())
+        <svg x="${mark.x()}" y="${mark.y()}" class="conflict-number ${mark.style()}"><circle r="10"/><text dy="4.5" text-anchor="middle">${mark.text()}</text></svg>
       @endfor
     </svg>
-  @endif
-  <ul class="side-key">
-    <li><b>${page.text(selected.hasStarted() ? "board.started" : selected.row().notice().broad() == null ? "board.take-off" : "board.take-off.broad")}</b></li>
-    @for(var finding : Finding.values())
-      <li class="${OutlookProfile.styleOf(finding)}"><svg aria-hidden="true"><rect class="finding" width="100%" height="100%"/></svg> ${page.word("board.finding", finding)}</li>
-    @endfor
-  </ul>
+  </div>
+  <div class="met-by">
+    <ol class="findings">
+      @for(var each : selected.conflicts())
+        <li data-key="${each.obstacle().id()}">
+          <b class="conflict-number ${each.style()}">${each.number()}</b>
+          <p><a href="${selected.urlOf(each.obstacle())}">${page.localise(selected.describe(each.obstacle()))}</a> ${page.localise(selected.describePeriods(each.obstacle()))}</p>
+        </li>
+      @endfor
+      @if(outlook.chosen().finding() == Finding.NO_KNOWN_CONFLICT)
+        <li data-key="none"><b>${page.word("board.finding", Finding.NO_KNOWN_CONFLICT)}</b></li>
+      @elseif(!outlook.chosen().isComplete())
+        <li data-key="doubts"><b class="conflict-number unknown">?</b><p>@for(var doubt : outlook.doubts()) ${page.localise(doubt)}@endfor</p></li>
+      @endif
+    </ol>
+    @for(var map : selected.map().stream().toList())${map.pane()}@endfor
+  </div>
 </div>

@@ -3,11 +3,10 @@
 @import hotline.api.request.Right
 @import hotline.api.view.NoticeStatus
 @import hotline.console.board.SelectedFlight
-@import hotline.console.conflict.ConflictText
 @import hotline.console.notice.FlightBoard
 @import hotline.console.notice.NoticePage
-@import hotline.console.page.AlarmShapes
 @import hotline.console.page.Format
+@import hotline.console.present.RouteName
 @param hotline.console.page.PageContext page
 @param FlightBoard board
 @param FlightBoard.Row row
@@ -17,25 +16,26 @@
 <section class="pane sortie-panel" id="selected" aria-labelledby="selected-name" data-live>
   <header>
     <h2 id="selected-name">${Format.isolateValue(flight.name())}</h2>
-    <p class="note">${flight.where()}</p>
-    @for(var conflict : row.conflicts().stream().limit(3).map(each -> new ConflictText(page, each)).toList())
-      <a class="conflict-link" href="${conflict.mapUrl()}">${AlarmShapes.renderLabelledShape("p2", Format.isolateValue(conflict.name()))}</a>
-    @endfor
-    @if(row.conflicts().size() > 3)${Format.isolateValue("+" + (row.conflicts().size() - 3))}@endif
-    @template.notice.meetingMark(page, notice.entity(), row.meetings())
+    <p class="note">${page.localise(RouteName.of(page, flight))} · ${flight.levels()} · ${flight.times()}</p>
     <a href="${page.noticeUrl(notice.entity())}">${page.text("todo.details")}</a>
     @if(acts && NoticePage.canAmend(page, notice))
-      <a class="btn quiet" href="/notices/${notice.entity()}/amend?answers=${NoticePage.openConflictMessageId(row.conflicts())}">${page.text("notice.amend")}</a>
+      <a href="/notices/${notice.entity()}/amend?answers=${NoticePage.openConflictMessageId(row.conflicts())}">${page.text("notice.amend")}</a>
     @endif
     @if(acts && notice.state() == NoticeStatus.ACCEPTED)@template.notice.end(page, flight, "btn quiet")@endif
-    <a class="btn quiet" href="${board.urlFrom(board.own(), board.own().first())}">${page.text("board.close")}</a>
+    <a href="${board.urlFrom(board.own(), board.own().first())}">${page.text("board.close")}</a>
   </header>
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
     !{var takeOff = selected.takeOff().orElse(null);}
     !{boolean isChange = takeOff != null && (takeOff.stage() == TakeOffStage.CHANGE_CHECKED || takeOff.stage() == TakeOffStage.CHANGE_NOT_RECORDED);}
     @template.takeoff.change(page, notice)
-    @if(takeOff != null && isChange)
-      <div class="chosen-move" id="departure">@template.takeoff.card(page, takeOff)</div>
+    @if(takeOff != null && takeOff.stage() == TakeOffStage.CHANGE_CHECKED && takeOff.answer() != null)
+      @for(var changed : selected.afterChange(takeOff.answer()).stream().toList())@template.board.outlook(page, changed)@endfor
+      <div class="change-answer" id="departure">
+        <p role="status"><b>${page.localise(takeOff.answer().headline())}.</b>@for(var reason : takeOff.answer().reasons()) ${page.localise(reason)}@endfor <span class="soft">${page.text("change.note", takeOff.answer().checked())}</span></p>
+        @template.takeoff.options(page, notice.entity(), takeOff.answer())
+      </div>
+    @elseif(takeOff != null && isChange)
+      <div class="change-answer" id="departure">@template.takeoff.card(page, takeOff)</div>
     @elseif(takeOff != null && takeOff.answer() != null)
       <div class="chosen-move" id="departure">
         <p>${page.text("board.take-off-now")} <b>${page.localise(takeOff.answer().headline())}</b></p>
@@ -44,7 +44,7 @@
     @elseif(takeOff != null)
       <p class="chosen-move" id="departure"><span>${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</span></p>
     @endif
-    @if(takeOff == null || isChange || !selected.hasStarted())
+    @if(takeOff == null || (!isChange && !selected.hasStarted()))
       @template.board.outlook(page, selected)
       @template.board.choice(page, selected)
     @endif

@@ -26,29 +26,8 @@
           @endfor
         </g>
       @endfor
-      @for(var trace : chart.nearby().reversed())
-        <g class="trace ${trace.style()}">
-          @for(var block : trace.blocks())<polygon points="${chart.outline(block)}"/>@endfor
-        </g>
-      @endfor
     </svg>
-    @for(String knee : chart.kneePosition().stream().toList())<line class="knee" x1="0" x2="100%" y1="${knee}" y2="${knee}"/>@endfor
-    @for(var name : chart.names())
-      <text class="trace ${name.style()}" x="${SideChart.percent(name.x())}" y="${SideChart.percent(name.y())}" dy="4" text-anchor="middle">${name.text()}</text>
-    @endfor
   </svg>
-  @if(!chart.choices().isEmpty())
-    <svg class="choices" aria-hidden="true">
-      @for(var choice : chart.choices())
-        !{String y = chart.positionOf(choice.ceilingFeet());}
-        <a href="${choice.url()}" class="${choice.style()}" tabindex="-1">
-          <title>${choice.label()}</title>
-          <rect class="reach" y="${y}" width="100%" height="${chart.heightOf(choice)}"/>
-          <rect class="finding" x="100%" y="${y}" width="28" height="${chart.heightOf(choice)}"/>
-        </a>
-      @endfor
-    </svg>
-  @endif
 </div>
 @if(!chart.traces().stream().allMatch(trace -> trace.label().isEmpty()))
   <ul class="side-key">

@@ -3,10 +3,7 @@ package hotline.flight;
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.DeclaredVolume;
 import hotline.airspace.Extent;
-import hotline.airspace.Minima;
-import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
-import hotline.airspace.Volume;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
@@ -15,11 +12,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +32,6 @@ import org.jspecify.annotations.Nullable;
  * observe without an officer's action; see {@link #withoutOwnFlights}. It is immutable.
  */
 public final class KnownTraffic {
-  /** How long before or after the flight other traffic may pass a place and still count as near. */
-  private static final long NEAR_US = 10 * 60_000_000L;
-
   /** What a flight can meet. */
   public enum Kind {
     /** The known volumes of another party's flight. */
@@ -124,9 +116,6 @@ public final class KnownTraffic {
   public record Gap(Source source, Extents extents, Timing timing, Predicate<Extents> isKnownWithin)
       implements Entry {}
 
-  /** The volumes of a source that are near a flight. */
-  public record Near(Source source, List<ExactVolume> volumes) {}
-
   private final String party;
   private final List<Entry> entries;
   private final AgreedMinima minima;
@@ -155,20 +144,6 @@ public final class KnownTraffic {
         case Held _, Gap _ -> {}
       }
     }
-  }
-
-  /** Returns the airspace of a finding of the kind {@link Kind#HELD} or {@link Kind#UNKNOWN}. */
-  public List<Extent> extentsOf(Finding finding) {
-    return entries.stream()
-        .filter(each -> each.source().equals(finding.source))
-        .flatMap(each ->
-            switch (each) {
-              case Held it when finding.kind == Kind.HELD -> it.extents.list().stream();
-              case Gap it when finding.kind == Kind.UNKNOWN ->
-                  finding.otherTiming.applyTo(it.extents.list()).stream();
-              default -> Stream.<Extent>empty();
-            })
-        .toList();
   }
 
   /** Returns whether a flight is known to exist, but not all of its volumes need be known. */
@@ -301,7 +276,7 @@ public final class KnownTraffic {
         for (Extent each : held.surroundings.list()) {
           var meanwhile = new Extent(each.cells(), each.heights(), own.occupiedTimes());
           if (new Extents(List.of(meanwhile)).intersects(own, minima.general().datumMarginFeet())) {
-            found.add(new Overlap(own.occupiedTimes(), each.times()));
+            found.add(new Overlap(own.occupiedTimes(), each.times(), null));
           }
         }
       }
@@ -326,6 +301,22 @@ public final class KnownTraffic {
                 .filter(times -> times.endUs() > nowUs)
                 .map(times -> new Contact(finding, times));
           });
+    }
+
+    /** Returns the contacts of the unmoved flight with volumes, and so none with held airspace. */
+    public List<Encounter> encounters() {
+      List<Encounter> found = new ArrayList<>();
+      overlaps.forEach((finding, all) -> {
+        for (Overlap each : all) {
+          Encounter.Regions regions = each.regions();
+          if (regions != null) {
+            each.conflictAt(finding.ownTiming, finding.otherTiming)
+                .filter(times -> times.endUs() > nowUs)
+                .ifPresent(times -> found.add(new Encounter(finding, times, regions)));
+          }
+        }
+      });
+      return found;
     }
 
     /** Returns the findings of the kind {@link Kind#UNKNOWN}. */
@@ -368,47 +359,6 @@ public final class KnownTraffic {
       }
       return surroundings;
     }
-  }
-
-  /**
-   * Returns the volumes of the traffic, at any height, that come within the horizontal minimum of a
-   * place at about the time at which one of some variants of a flight is there.
-   */
-  public List<Near> near(List<FlownFlight> variants) {
-    Map<Source, Set<ExactVolume>> near = new LinkedHashMap<>();
-    for (FlownFlight flight : variants) {
-      for (Entry entry : entries) {
-        for (Finding each :
-            candidatesOf(flight, entry).filter(it -> it.kind.isObstacle()).toList()) {
-          boolean usesDeclared = each.isAsDeclared() && isOtherPartyFlight(each.source);
-          List<DeclaredVolume> ours = (usesDeclared ? flight.declared : flight.route).get();
-          for (DeclaredVolume other : volumesOf(entry)) {
-            if (ours.stream().anyMatch(own -> areNear(own, other, each))) {
-              Volume volume = other.volume();
-              TimeInterval times = each.otherTiming.applyTo(volume.times());
-              near.computeIfAbsent(each.source, _ -> new LinkedHashSet<>())
-                  .add(
-                      new ExactVolume(
-                          new Volume(volume.footprint(), volume.heights(), times), null));
-            }
-          }
-        }
-      }
-    }
-    return near.entrySet().stream()
-        .map(each -> new Near(each.getKey(), List.copyOf(each.getValue())))
-        .toList();
-  }
-
-  private static boolean areNear(DeclaredVolume own, DeclaredVolume other, Finding finding) {
-    Timing relative = finding.ownTiming.relativeTo(finding.otherTiming);
-    if (!relative.applyTo(own.times()).widenedBy(NEAR_US).overlaps(other.times())) {
-      return false;
-    }
-    Minima applied = own.minimaIfNear(other);
-    List<ProtectedVolume.Part> theirs = other.protectedBy(applied).parts();
-    return own.protectedBy(applied).parts().stream()
-        .anyMatch(ours -> theirs.stream().anyMatch(ours::overlapsHorizontally));
   }
 
   /** Returns the separate periods in which two flights of this party meet, the earliest first. */

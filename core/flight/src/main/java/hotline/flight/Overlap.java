@@ -7,12 +7,15 @@ import hotline.airspace.TimeInterval;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The periods of two protected regions that are close in position and height. They conflict during
  * one range of delays, so a single comparison of their geometry answers for every take-off time.
+ *
+ * @param regions null if the other side is held airspace, which has no volumes
  */
-record Overlap(TimeInterval own, TimeInterval other) {
+record Overlap(TimeInterval own, TimeInterval other, Encounter.@Nullable Regions regions) {
   /**
    * Returns the overlaps of two sets of volumes.
    *
@@ -37,7 +40,8 @@ record Overlap(TimeInterval own, TimeInterval other) {
     for (ProtectedVolume.Part ours : own.protectedBy(applied).parts()) {
       for (ProtectedVolume.Part theirs : other.protectedBy(applied).parts()) {
         if (ours.overlapsVertically(theirs, 0) && ours.overlapsHorizontally(theirs)) {
-          found.add(new Overlap(ours.times(), theirs.times()));
+          var regions = new Encounter.Regions(own, ours, other, theirs);
+          found.add(new Overlap(ours.times(), theirs.times(), regions));
         }
       }
     }

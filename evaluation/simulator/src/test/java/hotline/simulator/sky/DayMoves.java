@@ -4,6 +4,7 @@ import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.LineApi;
 import hotline.api.query.OutlookApi.Finding;
+import hotline.api.query.OutlookApi.Obstacle;
 import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
@@ -119,13 +120,15 @@ final class DayMoves {
             .clearExceptOf(named));
   }
 
-  /** Applies a time or a level that the board does not hatch. */
+  /** Applies a time or a level for which the board offers "Apply", even if conflicts remain. */
   Optional<DayPress> chooseOnBoard(DayFlight flight) {
     var outlooks = api().outlooks();
+    var asDeclared = outlooks.outlook(flight.id(), new SuggestedMove(0, 0));
+    int present = asDeclared.map(each -> each.present().conflicts()).orElse(0);
     List<SuggestedMove> moves =
-        outlooks.outlook(flight.id(), new SuggestedMove(0, 0)).stream()
+        asDeclared.stream()
             .flatMap(each -> Stream.concat(each.times().stream(), each.levels().stream()))
-            .filter(each -> each.finding() != Finding.CONFLICT)
+            .filter(each -> each.finding() != Finding.CONFLICT || each.conflicts() < present)
             .map(Prospect::move)
             .filter(each -> each.feet() != 0 || each.seconds() != 0)
             .filter(each -> Math.abs(each.feet()) <= 2_000 && Math.abs(each.seconds()) <= 300)
@@ -136,17 +139,27 @@ final class DayMoves {
     }
     var outlook = outlooks.outlook(flight.id(), moves.get(day.random.nextInt(moves.size())));
     return outlook
-        .filter(each -> each.refusal() == null && each.chosen().finding() != Finding.CONFLICT)
+        .filter(each -> each.refusal() == null && each.objection() == null)
         .map(each -> {
           SuggestedMove move = each.chosen().move();
           Request request =
               each.times().isEmpty()
                   ? shift(flight, move, each.version())
                   : new NoticeRequest.Reschedule(
-                      flight.id(), move.feet(), move.seconds(), null, each.version());
+                      flight.id(),
+                      move.feet(),
+                      move.seconds(),
+                      null,
+                      each.version(),
+                      each.chosen().conflicts() > 0);
           // Apply asks the other party first, so a move that was "not known yet" is then clear.
           return DayPress.of("Board: " + describe(move) + " " + each.cautions(), flight, request)
-              .clearExceptOf(mentionedIn(List.of(each.reasons(), each.cautions())));
+              .clearExceptOf(
+                  mentionedIn(
+                      List.of(
+                          each.picture().obstacles().stream().map(Obstacle::name).toList(),
+                          each.doubts(),
+                          each.cautions())));
         });
   }
 

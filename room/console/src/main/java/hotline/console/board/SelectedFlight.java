@@ -4,24 +4,37 @@ import hotline.api.input.TypedInput;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
+import hotline.api.query.OutlookApi.Obstacle;
+import hotline.api.query.OutlookApi.ObstacleKind;
 import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.query.TakeOffApi.TakeOff;
-import hotline.api.view.FlightMoves;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.view.EnteredSortie;
+import hotline.api.view.EnteredSortie.Span;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
+import hotline.api.view.PlanViews;
+import hotline.console.conflict.ConflictText;
+import hotline.console.map.MapDrawing;
 import hotline.console.notice.FlightBoard;
 import hotline.console.notice.FlightShift;
 import hotline.console.notice.NoticePage;
-import hotline.console.page.Format;
 import hotline.console.page.PageContext;
+import hotline.console.present.LevelText;
+import hotline.console.present.SortieLegs;
+import hotline.console.sideview.NumberedConflict;
 import hotline.console.sideview.OutlookProfile;
-import hotline.console.sideview.SideChart;
 import hotline.text.Sentence;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The outlook of the flight that is selected on the board. The chosen move is part of the page's
@@ -30,16 +43,11 @@ import org.jspecify.annotations.Nullable;
 public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlook outlook) {
   private static final SuggestedMove NO_MOVE = new SuggestedMove(0, 0);
 
-  /** The room that a time below the strip needs, in percent of its width. */
-  private static final double LABEL_ROOM = 8;
+  /** The strip offers a take-off at this interval, and names the time of every third. */
+  private static final long STEP_SECONDS = 300;
 
-  /**
-   * A part of the strip of take-off times.
-   *
-   * @param first the earliest take-off in it
-   * @param hasLabel whether there is room to write that time below the strip
-   */
-  public record Stretch(Prospect first, String x, String width, boolean hasLabel) {}
+  /** With more conflicts than this, their sentences take the place of the map. */
+  private static final int CONFLICTS_ON_MAP_MAX = 2;
 
   /** Returns the outlook of a row, or empty if the flight is over or the page is a replay. */
   public static Optional<SelectedFlight> of(FlightBoard board, FlightBoard.Row row) {
@@ -55,6 +63,13 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
     return IfRecordOpen.queryOrEmpty(() -> page.api().outlooks().outlook(notice.entity(), move))
         .filter(outlook -> outlook.version() == notice.version())
         .map(outlook -> new SelectedFlight(board, row, outlook));
+  }
+
+  /** Returns this flight as the change in flight that an answer describes would leave it. */
+  public Optional<SelectedFlight> afterChange(TakeOffAnswer answer) {
+    return IfRecordOpen.queryOrEmpty(() ->
+            board.page().api().outlooks().outlookAfterChange(row.notice().entity(), answer.id()))
+        .map(changed -> new SelectedFlight(board, row, changed));
   }
 
   private static long number(PageContext page, String name) {
@@ -81,90 +96,230 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
     return board.page().api().departures().takeOff(row.notice().entity());
   }
 
-  /**
-   * Returns whether the ground, or the way in which the flight was entered, rules out a descent.
-   */
-  public boolean cannotDescend() {
-    return !hasStarted() && outlook.levels().stream().noneMatch(each -> each.move().feet() < 0);
-  }
-
   /** Returns whether the chosen move is worth a check. */
   public boolean canBeApplied() {
-    return hasChoice()
-        && outlook.refusal() == null
-        && (outlook.chosen().finding() != Finding.CONFLICT || outlook.improves());
+    return hasChoice() && outlook.refusal() == null && outlook.objection() == null;
+  }
+
+  /**
+   * Returns what the flight meets after the chosen move. Each has the number that it has in the
+   * row, and any that the row does not show gets one of the following numbers.
+   */
+  public List<NumberedConflict> conflicts() {
+    List<String> ids = new ArrayList<>(List.<String>of());
+    List<Obstacle> obstacles = outlook.picture().obstacles();
+    obstacles.stream().map(Obstacle::id).filter(id -> !ids.contains(id)).forEachOrdered(ids::add);
+    return obstacles.stream()
+        .map(each -> new NumberedConflict(ids.indexOf(each.id()) + 1, each))
+        .sorted(Comparator.comparingInt(NumberedConflict::number))
+        .toList();
+  }
+
+  /** Returns the id of the CONFLICT message to which the chosen move is the answer, or "". */
+  public String answeredMessageId() {
+    List<String> remaining = outlook.picture().obstacles().stream().map(Obstacle::id).toList();
+    return NoticePage.openConflictMessageId(
+        row.conflicts().stream().filter(each -> !remaining.contains(each.otherEntity())).toList());
+  }
+
+  /** Returns the address of the page that explains a conflict, or of what the flight meets. */
+  public String urlOf(Obstacle obstacle) {
+    return row.conflicts().stream()
+        .filter(each -> each.otherEntity().equals(obstacle.id()))
+        .map(each -> new ConflictText(board.page(), each).mapUrl())
+        .findFirst()
+        .orElseGet(() ->
+            obstacle.kind() == ObstacleKind.KEEP_OUT
+                ? "/messages/" + obstacle.id()
+                : board.page().noticeUrl(obstacle.id()));
+  }
+
+  /** Returns the middle of the first period of a conflict, as a time of the unmoved plan. */
+  private Instant plannedTimeOf(Obstacle obstacle) {
+    Span period = obstacle.periods().getFirst();
+    return period
+        .start()
+        .plus(Duration.between(period.start(), period.end()).dividedBy(2))
+        .minusSeconds(move().seconds() + outlook.picture().delaySeconds());
+  }
+
+  private Stream<Span> stays() {
+    return OutlookProfile.sortieOf(row.flight(), outlook).stream()
+        .flatMap(each -> each.legs().stream())
+        .filter(each -> each.kind() == EnteredSortie.Kind.STAY)
+        .map(EnteredSortie.Leg::span);
+  }
+
+  private boolean meetsBlocks(Obstacle obstacle) {
+    return !outlook.picture().blocks().isEmpty()
+        && obstacle.kind() == ObstacleKind.OTHER_FLIGHT
+        && !obstacle.isOffTime();
+  }
+
+  private Optional<Span> orbitMeeting(Obstacle obstacle) {
+    Instant at = plannedTimeOf(obstacle);
+    return stays()
+        .filter(it -> !meetsBlocks(obstacle) && !at.isBefore(it.start()) && !at.isAfter(it.end()))
+        .findFirst();
+  }
+
+  /** Says which part of the flight meets an obstacle, as in "The orbit meets South MS2C3". */
+  public Sentence describe(Obstacle obstacle) {
+    Instant at = plannedTimeOf(obstacle);
+    boolean followsStay = stays().anyMatch(it -> at.isAfter(it.end()));
+    boolean precedesStay = stays().anyMatch(it -> at.isBefore(it.start()));
+    String key = "board.meets.flight";
+    if (meetsBlocks(obstacle)) {
+      key = "board.meets.blocks";
+    } else if (orbitMeeting(obstacle).isPresent()) {
+      key = "board.meets.orbit";
+    } else if (followsStay != precedesStay) {
+      key = followsStay ? "board.meets.way-back" : "board.meets.way-out";
+    }
+    return Sentence.of(key, obstacle.name());
+  }
+
+  /** Says at which levels and times the flight meets an obstacle. */
+  public Sentence describePeriods(Obstacle obstacle) {
+    Span first = obstacle.periods().getFirst();
+    // The climb into an orbit overlaps it in time, but its heights are not those of the orbit.
+    Span within = orbitMeeting(obstacle).orElse(null);
+    LongUnaryOperator limited =
+        feet ->
+            within == null
+                ? feet
+                : move().feet()
+                    + Math.clamp(feet - move().feet(), within.floorFeet(), within.ceilingFeet());
+    List<Sentence> parts = new ArrayList<>();
+    parts.add(
+        Sentence.of(
+            "board.meets.at",
+            OutlookProfile.levelsOf(
+                limited.applyAsLong(first.floorFeet()),
+                limited.applyAsLong(first.ceilingFeet()),
+                usesFlightLevels()),
+            SortieLegs.minuteOf(first.start()) + "–" + SortieLegs.minuteOf(first.end())));
+    if (obstacle.periods().size() > 1) {
+      parts.add(
+          Sentence.of("board.meets.again", SortieLegs.minuteOf(obstacle.periods().get(1).start())));
+    }
+    if (obstacle.isOffTime()) {
+      parts.add(Sentence.of("board.meets.off-time"));
+    }
+    if (obstacle.isArranged()) {
+      parts.add(Sentence.of("board.meets.arranged"));
+    }
+    return Sentence.join(" · ", parts);
   }
 
   public OutlookProfile profile() {
-    return new OutlookProfile(board.page(), row.flight(), outlook);
+    return new OutlookProfile(board.page(), row.flight(), outlook, conflicts());
   }
 
-  public SideChart chart() {
-    return profile().chart(this::urlOf);
+  /** Returns the map of the route and its conflicts, unless their sentences need the room. */
+  public Optional<MapDrawing> map() {
+    List<NumberedConflict> conflicts = conflicts();
+    return conflicts.size() > CONFLICTS_ON_MAP_MAX
+        ? Optional.empty()
+        : Optional.of(
+            MapDrawing.ofObstacles(
+                board.page(),
+                outlook.picture().volumes(),
+                conflicts.stream()
+                    .map(each -> Map.entry(each.number(), each.obstacle()))
+                    .toList()));
   }
 
-  public String urlOf(SuggestedMove move) {
-    return board.urlSelecting(
-        row.notice().entity(),
-        "&version=" + outlook.version() + "&feet=" + move.feet() + "&seconds=" + move.seconds());
+  /** Returns the address that chooses a move. Without scripts, it puts the focus on an element. */
+  public String urlOf(SuggestedMove move, String focusedId) {
+    return board
+            .urlSelecting(
+                row.notice().entity(),
+                "&version="
+                    + outlook.version()
+                    + "&feet="
+                    + move.feet()
+                    + "&seconds="
+                    + move.seconds())
+            .replaceFirst("#.*", "")
+        + "#"
+        + focusedId;
   }
 
-  /** Returns the result of a recent search for moves, or null. Reading it sends nothing. */
-  public @Nullable FlightMoves proposals() {
-    return FlightShift.recentSearch(board.page(), row.notice());
+  /** Returns whether an enquiry could find a better move, and none has been made recently. */
+  public boolean isWorthAsking() {
+    return outlook.present().finding() != Finding.NO_KNOWN_CONFLICT
+        && outlook.proposals().stream().noneMatch(each -> each.conflicts() == 0)
+        && !Stream.concat(outlook.times().stream(), outlook.levels().stream())
+            .allMatch(Prospect::isComplete)
+        && FlightShift.recentSearch(board.page(), row.notice()) == null;
   }
 
   /** Returns the take-off time after a move, as in {@code 14:40}. */
   public String timeAfter(SuggestedMove move) {
-    Instant at = outlook.takeOff().plusSeconds(move.seconds());
-    return Format.clockTime(at).substring(0, "HH:mm".length());
+    return SortieLegs.minuteOf(outlook.takeOff().plusSeconds(move.seconds()));
+  }
+
+  /**
+   * Returns the level of the flight's longest part after a move. Heights that are not flight levels
+   * have been converted, so only their change is given.
+   */
+  public String levelAfter(SuggestedMove move) {
+    Span main = outlook.main();
+    if (!usesFlightLevels()) {
+      return String.format(Locale.ROOT, move.feet() == 0 ? "±%d ft" : "%+d ft", move.feet());
+    }
+    return LevelText.nearestLevels(
+            (double) (main.floorFeet() + move.feet()), (double) (main.ceilingFeet() + move.feet()))
+        .replace("–FL", "–");
+  }
+
+  private boolean usesFlightLevels() {
+    return OutlookProfile.usesFlightLevels(row.flight());
   }
 
   /** Describes a move by the take-off time and the level that it changes. */
   public Sentence describe(SuggestedMove move) {
     Sentence time = Sentence.of("board.take-off-at", timeAfter(move));
-    Sentence level = Sentence.verbatim(profile().levelAfter(move));
+    Sentence level =
+        usesFlightLevels()
+            ? Sentence.verbatim(levelAfter(move))
+            : PlanViews.describeMove(move.feet(), 0);
     if (move.feet() == 0) {
       return move.seconds() == 0 ? Sentence.of("board.as-declared") : time;
     }
     return move.seconds() == 0 ? level : Sentence.join(", ", List.of(time, level));
   }
 
-  /** Returns the parts of the strip that each stand for one take-off time. */
-  public List<Stretch> cells() {
-    List<Stretch> cells = new ArrayList<>();
-    for (int i = 0; i < outlook.times().size(); i++) {
-      cells.add(stretch(i, i + 1, false));
-    }
-    return cells;
+  /** Says how many conflicts a move leaves. */
+  public Sentence describeResult(Prospect prospect) {
+    return switch (prospect.finding()) {
+      case CONFLICT ->
+          Sentence.of(
+              prospect.isComplete() ? "board.left" : "board.left.at-least", prospect.conflicts());
+      case NOT_KNOWN -> Sentence.of("board.left.not-known");
+      case NO_KNOWN_CONFLICT -> Sentence.of("board.left.none");
+    };
   }
 
-  /** Returns the parts of the strip in which the finding stays the same. */
-  public List<Stretch> stretches() {
-    List<Prospect> times = outlook.times();
-    List<Stretch> stretches = new ArrayList<>();
-    double labelled = -LABEL_ROOM;
-    int from = 0;
-    for (int i = 1; i <= times.size(); i++) {
-      if (i == times.size() || times.get(i).finding() != times.get(from).finding()) {
-        boolean hasRoom = x(from) - labelled >= LABEL_ROOM && x(from) <= 100 - 1.5 * LABEL_ROOM;
-        labelled = hasRoom ? x(from) : labelled;
-        stretches.add(stretch(from, i, hasRoom));
-        from = i;
-      }
-    }
-    return stretches;
+  /** Returns the parts of the strip of take-off times, which always includes the chosen one. */
+  public List<ChoiceStrip.Part> timeParts() {
+    return ChoiceStrip.partsOf(
+        outlook.times().stream()
+            .filter(each -> each.move().seconds() % STEP_SECONDS == 0 || each.move().equals(move()))
+            .toList());
   }
 
-  private Stretch stretch(int from, int to, boolean hasLabel) {
-    return new Stretch(
-        outlook.times().get(from),
-        SideChart.percent(x(from)),
-        SideChart.percent(x(to) - x(from)),
-        hasLabel);
+  /** Returns whether the strip names a time. The planned and the chosen time take precedence. */
+  public boolean namesTime(SuggestedMove time) {
+    return time.equals(move())
+        || (time.seconds() % (3 * STEP_SECONDS) == 0
+            && Math.abs(time.seconds() - move().seconds()) > STEP_SECONDS);
   }
 
-  private double x(int index) {
-    return 100.0 * index / outlook.times().size();
+  /** Returns the chosen move with a slightly different take-off time, if the flight can take it. */
+  public Optional<SuggestedMove> adjustedBy(long seconds) {
+    var adjusted = new SuggestedMove(move().feet(), move().seconds() + seconds);
+    return outlook.times().stream().map(Prospect::move).filter(adjusted::equals).findFirst();
   }
 }

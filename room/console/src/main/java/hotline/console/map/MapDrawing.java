@@ -2,6 +2,8 @@ package hotline.console.map;
 
 import static hotline.console.map.MapData.toLatLng;
 
+import hotline.api.query.OutlookApi.Obstacle;
+import hotline.api.query.OutlookApi.ObstacleKind;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews;
@@ -141,6 +143,30 @@ public final class MapDrawing {
     map.drawFilledOutlines("vec drafted", Outlines.of(route));
     map.drawFilledOutlines("area fill-" + page.partyStyleCode(page.line().party()), publicArea);
     return map.withTermsAndGrid();
+  }
+
+  /**
+   * Returns a map of one of this party's flights, and of what it meets, by the numbers of those.
+   */
+  public static MapDrawing ofObstacles(
+      PageContext page,
+      List<FlightViews.Volume> route,
+      List<Map.Entry<Integer, Obstacle>> obstacles) {
+    MapDrawing map = new MapDrawing(page, false, Outlines.of(route));
+    for (var each : obstacles) {
+      Obstacle met = each.getValue();
+      String style = met.kind() == ObstacleKind.KEEP_OUT ? "keep-out" : "selected";
+      map.figure.addPlain(met.party(), style, Outlines.of(met.volumes()));
+      map.figure.addMarker(
+          met.isArranged() ? "hollow-number" : "number",
+          each.getKey().toString(),
+          met.latLngNanodegrees());
+      map.drawPosition(met.latLngNanodegrees());
+      map.drawLabelNearCorner("ht", met.latLngNanodegrees(), each.getKey().toString());
+    }
+    map.figure.addPlain(page.line().party(), "selected", Outlines.of(route));
+    map.drawFilledOutlines("vec drafted", Outlines.of(route));
+    return map.withDescription(page.text("map.drawing", 1 + obstacles.size(), obstacles.size()));
   }
 
   /** Returns a map of arbitrary outlines, keyed by their labels. */

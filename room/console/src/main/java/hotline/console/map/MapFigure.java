@@ -4,14 +4,12 @@ import static hotline.console.map.MapData.displayText;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.view.FlightViews;
-import hotline.console.page.Format;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -85,31 +83,16 @@ final class MapFigure {
     }
   }
 
-  /** Adds a flight near a draft, in faint lines, and with its period in the label. */
+  /** Adds a flight that a draft is known to meet: one faint outline of its known volumes. */
   void addNeighbour(FlightViews.Notice flight) {
-    List<Long> line = MapPath.centreLine(flight);
-    List<List<Long>> cells = Outlines.coarseOutlines(flight);
-    List<List<Long>> areas =
-        Outlines.of(
-            flight.flownVolumes().stream().filter(each -> MapPath.latLng(each).isEmpty()).toList());
-    FlightText text = FlightText.of(page, flight);
-    String facts =
-        displayText(text.levelsText(), Format.periodText(text.start(), text.end(), page.now()));
-    List<Item> parts =
-        Stream.of(
-                toItem(flight, "cells", false, cells, List.of()),
-                toItem(
-                    flight,
-                    "route",
-                    false,
-                    line.isEmpty() ? List.of() : List.of(line),
-                    List.of(line)),
-                toItem(flight, "active", false, areas, List.of()))
-            .filter(each -> !each.rings().isEmpty())
-            .toList();
-    for (Item each : parts) {
-      items.add(each.equals(parts.getFirst()) ? each.labelled(flight, facts) : each);
-    }
+    add(flight, true, "cells", false, Outlines.exactOutlines(flight), List.of());
+  }
+
+  /** Adds outlines without a label, in the colour of a party. */
+  void addPlain(String party, String style, List<List<Long>> rings) {
+    List<List<Long>> units = rings.stream().map(MapFigure::toUnits).toList();
+    boolean own = party.equals(page.line().party());
+    items.add(new Item("", "", page.partyStyleCode(party), own, style, false, units, List.of()));
   }
 
   /** Adds a draft's blocks and route, in the styles of a declared flight, without a label. */

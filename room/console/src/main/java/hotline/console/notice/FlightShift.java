@@ -50,6 +50,11 @@ public record FlightShift(long feet, long seconds) {
         return new FormResponse(
             FormResult.refused(RefusalCodes.NO_SHIFT, Sentence.of("own-level.none-free")), page);
       }
+      if (form.formField("do").equals("here") && page.equals(FlightBoard.PATH)) {
+        // The board makes its own proposals, which may leave conflicts, from the answers.
+        return new FormResponse(
+            FormResult.searched(Sentence.of("board.asked")), FlightBoard.originOf(form, entity));
+      }
       String selection = form.formField("select");
       boolean namesConflict = selection.matches("conflict:[0-9a-f.]{1,200}");
       Sentence outcome =

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Describes a sortie in the terms in which it was entered, with its present levels and times. */
-final class SortieViews {
+public final class SortieViews {
   private SortieViews() {}
 
-  static EnteredFlight describe(Sortie sortie, Sentence readBack, InputReader input) {
+  public static EnteredFlight describe(Sortie sortie, Sentence readBack, InputReader input) {
     SortieText text = SortieReader.textOf(sortie, input);
     List<Leg> legs = legsOf(sortie, text);
     List<Span> volumes =

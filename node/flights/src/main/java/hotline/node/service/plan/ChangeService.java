@@ -11,7 +11,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
-import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.service.guidance.ChangePhrases;
 import hotline.node.service.notice.AmendmentTurns;
@@ -25,14 +24,13 @@ import hotline.node.service.notice.TakeOffList;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a change of a sortie that is flying, and makes it when an officer accepts an option. The
@@ -46,16 +44,13 @@ public final class ChangeService {
   /** Each enquiry about a later time shows another party a further choice. */
   private static final int ENQUIRIES_MAX = 3;
 
-  private static final int ANSWERS_MAX = 256;
-
   private final TrafficSurvey.Factory node;
   private final TakeOffService takeOffs;
   private final PlanningService planning;
   private final InFlightAmendments amendments;
   private final TakeOffList list;
   private final Supplier<List<Sentence>> blindSpots;
-  private final Map<Long, NoticeRequest.ChangeInFlight> requestsByAnswer =
-      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(ANSWERS_MAX));
+  private final CheckedChanges checked;
 
   /**
    * Creates the service.
@@ -75,6 +70,7 @@ public final class ChangeService {
     amendments =
         new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
     this.list = list;
+    checked = advisor.checkedChanges;
     this.blindSpots = blindSpots;
   }
 
@@ -112,6 +108,10 @@ public final class ChangeService {
     } catch (IllegalArgumentException e) {
       return Reply.refused(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  private NoticeRequest.@Nullable ChangeInFlight requestOf(TakeOffAnswer answer) {
+    return checked.find(answer.id()).map(CheckedChanges.Checked::request).orElse(null);
   }
 
   private long nowUs() {
@@ -176,7 +176,7 @@ public final class ChangeService {
             reasons,
             List.copyOf(cautions),
             options);
-    requestsByAnswer.put(answer.id(), request);
+    checked.add(answer.id(), new CheckedChanges.Checked(request, check.flownOn(now)));
     list.showChange(flight.versionRef(), answer);
     return answer;
   }
@@ -238,7 +238,7 @@ public final class ChangeService {
     return refusing(() -> {
       TakeOffAnswer shown =
           list.recentAnswer(takeOffs.findOwn(request.entity()).versionRef()).orElse(null);
-      NoticeRequest.ChangeInFlight change = shown == null ? null : requestsByAnswer.get(shown.id());
+      NoticeRequest.ChangeInFlight change = shown == null ? null : requestOf(shown);
       return shown == null || change == null
           ? takeOffs.accept(request)
           : planning
@@ -262,7 +262,7 @@ public final class ChangeService {
     Option option = amendments.optionAt(flight, change, nowUs, atUs, terms);
     var check = new ChangeCheck(node, flight, blindSpots.get());
     boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
-    if (!change.equals(requestsByAnswer.get(shown.id()))
+    if (!change.equals(requestOf(shown))
         || (option.amends() && !chosen.amends() && option.airspace().isBroad())
         || (wasShownFree
             && !(check.enquireAndCheck(option).isFree()

@@ -96,6 +96,7 @@ public final class FlightAdvisor {
       Optional<AllocatedMoves.LastResort> lastResort,
       List<Sentence> cautions) {}
 
+  final CheckedChanges checkedChanges = new CheckedChanges();
   private final TrafficSurvey.Factory surveyFactory;
 
   FlightAdvisor(TrafficSurvey.Factory surveyFactory) {

@@ -1,38 +1,40 @@
 package hotline.node.service.plan;
 
 import hotline.airspace.Datum;
-import hotline.api.query.OutlookApi.Finding;
-import hotline.api.query.OutlookApi.Nearby;
+import hotline.api.query.OutlookApi.Picture;
 import hotline.api.query.OutlookApi.Prospect;
+import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.flight.Departure;
+import hotline.flight.Encounter;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
-import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Comparison;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Kind;
-import hotline.flight.OwnPair;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.service.guidance.TerrainConstraints;
+import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The times and levels that the day board offers for one flight, and what the node knows about
@@ -43,7 +45,7 @@ final class FlightProspects {
   private static final long DELAY_MAX_US = 60 * MINUTE_US;
   private static final int LEVEL_STEPS = 4;
   private static final long FLIGHT_LEVEL_SPACING_FEET = 1_000;
-  private static final int NEARBY_MAX = 40;
+  private static final int OBSTACLES_MAX = 40;
 
   private final MovableFlight flight;
   private final Terms terms;
@@ -52,6 +54,8 @@ final class FlightProspects {
   private final TerrainConstraints terrain;
   private final TrafficCollector collector;
   private final KnownTraffic traffic;
+  private final PartialMoves partialMoves;
+  private final Map<Long, List<Prospect>> timesByLevel = new HashMap<>();
   private final Map<Displacement, Optional<FlightAirspace>> movedFlights = new HashMap<>();
   private final Map<Displacement, Comparison> comparisons = new HashMap<>();
 
@@ -84,6 +88,7 @@ final class FlightProspects {
     traffic =
         collector.within(
             TrafficCollector.atBothTimes(reach.list(), flight.flown().timing()), terms);
+    partialMoves = new PartialMoves(flight.flown(), traffic, collector);
   }
 
   /** The planner can propose a move from one of its limits to the other. */
@@ -141,13 +146,14 @@ final class FlightProspects {
 
   /** Returns the take-off times within an hour of the present one, at a possible level. */
   List<Prospect> timesAt(long feet) {
-    if (hasStarted()) {
-      return List.of();
-    }
+    return hasStarted() ? List.of() : timesByLevel.computeIfAbsent(feet, this::computeTimesAt);
+  }
+
+  private List<Prospect> computeTimesAt(long feet) {
     var level = compare(after(new Displacement(feet, 0)).orElse(flight.airspace()), DELAY_MAX_US);
     return LongStream.iterate(-DELAY_MAX_US, us -> us <= DELAY_MAX_US, us -> us + timeStepUs())
         .filter(us -> takeOffUs() + us > flight.readAtUs())
-        .mapToObj(us -> prospect(new Displacement(feet, us), findingOf(level, us)))
+        .mapToObj(us -> prospect(new Displacement(feet, us), level, us))
         .toList();
   }
 
@@ -168,21 +174,16 @@ final class FlightProspects {
   }
 
   Prospect prospectOf(Displacement move) {
-    return prospect(move, findingOf(comparisonOf(move), 0));
+    return prospect(move, comparisonOf(move), 0);
   }
 
-  private static Prospect prospect(Displacement move, Finding finding) {
+  private Prospect prospect(Displacement move, Comparison comparison, long delayUs) {
+    Set<KnownTraffic.Source> inTheWay = sourcesOf(conflictsOf(comparison, delayUs));
     return new Prospect(
-        new SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move)), finding);
-  }
-
-  private Finding findingOf(Comparison comparison, long delayUs) {
-    if (conflictsOf(comparison, delayUs).findAny().isPresent()) {
-      return Finding.CONFLICT;
-    }
-    return blindSpots.isEmpty() && doubtsOf(comparison, delayUs).findAny().isEmpty()
-        ? Finding.NO_KNOWN_CONFLICT
-        : Finding.NOT_KNOWN;
+        new SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move)),
+        inTheWay.size(),
+        blindSpots.isEmpty()
+            && doubtsOf(comparison, delayUs).allMatch(each -> inTheWay.contains(each.source())));
   }
 
   private static Stream<Contact> conflictsOf(Comparison comparison, long delayUs) {
@@ -219,52 +220,17 @@ final class FlightProspects {
   }
 
   /**
-   * Returns whether a move ends some of the flight's conflicts, and creates or lengthens none. For
-   * a conflict between a sortie and another own flight, {@link OwnPair} decides instead of the
-   * length.
+   * Returns why the conflicts that remain after a move rule it out, or empty if they do not. The
+   * planner moves a flight that has started, and leaves no conflict with another party's flight.
    */
-  boolean isImprovedBy(Displacement move) {
-    Map<KnownTraffic.Finding, Long> before = durationsUsAfter(Displacement.NONE);
-    Map<KnownTraffic.Finding, Long> after = durationsUsAfter(move);
-    return countSources(after) < countSources(before)
-        && after.entrySet().stream()
-            .allMatch(it ->
-                before.containsKey(it.getKey())
-                    && (it.getKey().kind() == Kind.KEEP_OUT
-                        || keepsOwnSortieApart(it.getKey(), move)
-                            .orElse(it.getValue() <= before.get(it.getKey()))));
-  }
-
-  /** Applies the rule of {@link OwnPair}, or returns empty if the finding is not such a pair. */
-  private Optional<Boolean> keepsOwnSortieApart(KnownTraffic.Finding finding, Displacement move) {
-    FlownFlight moved = flight.flown().with(after(move).orElseThrow());
-    return traffic
-        .ownFlights()
-        .filter(other ->
-            finding.kind() == Kind.OWN_FLIGHT && other.ref().equals(finding.source().notice()))
-        .filter(
-            other -> Stream.of(moved, other).anyMatch(it -> it.airspace().flown().sortie() != null))
-        .findFirst()
-        .map(other ->
-            new OwnPair(moved, other)
-                .mayReplace(new OwnPair(flight.flown(), other), traffic.nowUs()));
-  }
-
-  private static long countSources(Map<KnownTraffic.Finding, Long> findings) {
-    return findings.keySet().stream().map(KnownTraffic.Finding::source).distinct().count();
-  }
-
-  private Map<KnownTraffic.Finding, Long> durationsUsAfter(Displacement move) {
-    Map<KnownTraffic.Finding, Long> durationsUs = new HashMap<>();
-    Map<KnownTraffic.Finding, Long> endsUs = new HashMap<>();
-    conflictsAfter(move)
-        .sorted(Comparator.comparingLong(each -> each.times().startUs()))
-        .forEachOrdered(each -> {
-          long fromUs = Math.max(each.times().startUs(), endsUs.getOrDefault(each.finding(), 0L));
-          durationsUs.merge(each.finding(), Math.max(0, each.times().endUs() - fromUs), Long::sum);
-          endsUs.merge(each.finding(), each.times().endUs(), Math::max);
-        });
-    return durationsUs;
+  Optional<Sentence> findObjection(Displacement move) {
+    if (conflictsAfter(move).findAny().isEmpty()) {
+      return Optional.empty();
+    }
+    return hasStarted()
+            && conflictsAfter(move).anyMatch(each -> each.finding().kind() == Kind.OTHER_FLIGHT)
+        ? Optional.of(Sentence.of("board.objection.started"))
+        : partialMoves.findObjection(move, after(move).orElseThrow());
   }
 
   /** Returns whether everything that could be in the way after a move is known. */
@@ -272,52 +238,50 @@ final class FlightProspects {
     return blindSpots.isEmpty() && doubtsOf(comparisonOf(move), 0).findAny().isEmpty();
   }
 
-  /** Says what is in the way after a move, and what is not known. */
-  List<Sentence> reasonsAfter(Displacement move) {
-    Set<KnownTraffic.Source> inTheWay = sourcesInTheWayAfter(move);
-    List<Sentence> reasons = new ArrayList<>();
-    reasons.add(collector.name("board.why.conflict", conflictsAfter(move).map(Contact::finding)));
-    reasons.add(
-        collector.name(
-            "board.why.not-known",
-            doubtsOf(comparisonOf(move), 0).filter(each -> !inTheWay.contains(each.source()))));
-    reasons.addAll(blindSpots);
-    reasons.removeIf(Sentence::isEmpty);
-    return reasons;
-  }
-
-  private Set<KnownTraffic.Source> sourcesInTheWayAfter(Displacement move) {
-    return conflictsAfter(move).map(each -> each.finding().source()).collect(Collectors.toSet());
-  }
-
-  /** Returns what is near the flight before or after a move, beginning with its conflicts. */
-  List<Nearby> nearbyAfter(Displacement move) {
-    List<FlownFlight> both =
-        Stream.of(Displacement.NONE, move)
-            .distinct()
-            .flatMap(it -> after(it).stream())
-            .map(flight.flown()::with)
-            .toList();
-    List<ExactVolume> route =
-        both.stream()
-            .flatMap(each ->
-                FlightDelay.delayed(each.airspace().flown().volumes(), each.delayUs()).stream())
-            .toList();
-    Set<KnownTraffic.Source> inTheWay = sourcesInTheWayAfter(move);
-    Stream<Nearby> known =
-        traffic.near(both).stream()
-            .sorted(Comparator.comparing(each -> !inTheWay.contains(each.source())))
-            .map(each -> OutlookShapes.of(each, collector.nameOf(each.source())));
-    Stream<Nearby> unknown =
-        levelMoves(move.us())
-            .flatMap(each -> doubtsOf(comparisonOf(each), 0))
-            .distinct()
-            .map(each ->
-                OutlookShapes.of(each, traffic.extentsOf(each), collector.nameOf(each.source())))
-            .distinct();
+  /** Says which flights may be in the way after a move, and why the record may lack others. */
+  List<Sentence> doubtsAfter(Displacement move) {
     return Stream.concat(
-            Stream.concat(known, unknown).limit(NEARBY_MAX),
-            OutlookShapes.allocationsAlong(route, terms).stream().limit(NEARBY_MAX))
+            Stream.of(collector.name("board.why.not-known", doubtsOf(comparisonOf(move), 0))),
+            blindSpots.stream())
+        .filter(each -> !each.isEmpty())
         .toList();
+  }
+
+  /** Names what is in the way after a move, or returns an empty sentence. */
+  Sentence nameConflictsAfter(Displacement move) {
+    return collector.name("board.why.conflict", conflictsAfter(move).map(Contact::finding));
+  }
+
+  private static Set<KnownTraffic.Source> sourcesOf(Stream<Contact> contacts) {
+    return contacts.map(each -> each.finding().source()).collect(Collectors.toSet());
+  }
+
+  /** Returns the flight after a possible move, with what it meets there. */
+  Picture pictureAfter(Displacement move, @Nullable EnteredSortie changed) {
+    FlightAirspace moved = after(move).orElseThrow();
+    long delayUs = flight.flown().delayUs();
+    List<ExactVolume> route = moved.flown().volumes();
+    Map<KnownTraffic.Source, List<Encounter>> bySource =
+        comparisonOf(move).encounters().stream()
+            .filter(each -> each.finding().kind().isObstacle())
+            .sorted(Comparator.comparingLong(each -> each.times().startUs()))
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.finding().source(), LinkedHashMap::new, Collectors.toList()));
+    return new Picture(
+        changed,
+        TimeUnit.MICROSECONDS.toSeconds(delayUs),
+        NoticeService.toVolumeViews(route),
+        OutlookShapes.spansOf(
+            Stream.concat(route.stream(), FlightDelay.delayed(route, delayUs).stream())),
+        moved.isBroad() ? OutlookShapes.spansOf(moved.declared().stream()) : List.of(),
+        bySource.entrySet().stream()
+            .limit(OBSTACLES_MAX)
+            .map(each ->
+                OutlookShapes.obstacleOf(
+                    each.getValue(),
+                    collector.nameOf(each.getKey()),
+                    partialMoves.staysArranged(each.getKey(), move, moved)))
+            .toList());
   }
 }

@@ -8,13 +8,18 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.PlannerFlights;
+import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.details.ConflictTracker;
+import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
@@ -23,6 +28,7 @@ import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.SortieViews;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
@@ -52,6 +58,8 @@ public final class OutlookService implements OutlookApi {
   private final TrafficSurvey.Factory node;
   private final SigningContext context;
   private final NoticeService notices;
+  private final ConflictTracker conflictTracker;
+  private final CheckedChanges checkedChanges;
   private final PlanningService planning;
   private final Supplier<List<Sentence>> blindSpots;
 
@@ -70,6 +78,8 @@ public final class OutlookService implements OutlookApi {
     this.blindSpots = blindSpots;
     node = planner.advisor().surveyFactory();
     context = node.context();
+    checkedChanges = planner.advisor().checkedChanges;
+    conflictTracker = planner.conflictAnswers.book();
   }
 
   @Override
@@ -82,6 +92,57 @@ public final class OutlookService implements OutlookApi {
     } catch (RefusedException _) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Optional<FlightOutlook> outlookAfterChange(String entity, long answer) {
+    try {
+      return notices
+          .findLiveNotice(entity)
+          .flatMap(notice ->
+              checkedChanges
+                  .find(answer)
+                  .map(CheckedChanges.Checked::flight)
+                  .filter(changed -> changed.ref().equals(notice.versionRef()))
+                  .map(changed -> describeChanged(notice, changed)));
+    } catch (RefusedException _) {
+      return Optional.empty();
+    }
+  }
+
+  private FlightOutlook describeChanged(Notice notice, FlownFlight changed) {
+    var flight =
+        new MovableFlight(
+            changed,
+            notice,
+            Displacement.NONE,
+            FlightLocks.BOTH,
+            null,
+            false,
+            Micros.fromInstant(context.clock().instant()),
+            true);
+    var prospects = new FlightProspects(node, flight, node.terms(), blindSpots.get());
+    Sortie legs = changed.airspace().flown().sortie();
+    Prospect asChanged = prospects.prospectOf(Displacement.NONE);
+    return new FlightOutlook(
+        Math.toIntExact(notice.version()),
+        Micros.toInstant(prospects.takeOffUs()),
+        OutlookShapes.longestOf(OutlookShapes.levelsOf(changed.airspace().flown())),
+        List.of(),
+        List.of(),
+        List.of(),
+        asChanged,
+        asChanged,
+        prospects.pictureAfter(
+            Displacement.NONE,
+            legs == null
+                ? null
+                : SortieViews.describe(legs, Sentence.EMPTY, context.bandReader().input())
+                    .sortie()),
+        prospects.doubtsAfter(Displacement.NONE),
+        List.of(),
+        null,
+        null);
   }
 
   private static Displacement toMove(long feet, long seconds) {
@@ -102,11 +163,11 @@ public final class OutlookService implements OutlookApi {
         OutlookShapes.longestOf(OutlookShapes.levelsOf(flight.airspace().flown())),
         prospects.timesAt(move.feet()),
         prospects.levelsAt(move.us()),
+        BoardProposals.of(prospects, each -> isAdvisable(notice, flight, each, prospects, terms)),
+        prospects.prospectOf(Displacement.NONE),
         prospects.prospectOf(move),
-        OutlookShapes.levelsOf(moved.flown()),
-        OutlookShapes.periodsOf(prospects.conflictsAfter(move).map(Contact::times)),
-        prospects.nearbyAfter(move),
-        prospects.reasonsAfter(move),
+        prospects.pictureAfter(move, null),
+        prospects.doubtsAfter(move),
         Stream.of(
                 move.equals(Displacement.NONE)
                     ? List.<Sentence>of()
@@ -122,15 +183,43 @@ public final class OutlookService implements OutlookApi {
             .flatMap(List::stream)
             .filter(each -> !each.isEmpty())
             .toList(),
-        prospects.isImprovedBy(move),
-        findLock(flight, move)
-            .or(() ->
-                Optional.of(Sentence.of("board.suspended"))
-                    .filter(_ ->
-                        !move.equals(Displacement.NONE)
-                            && DeclaredExtents.isRefusedBySuspension(
-                                context, notice, moved.declared(), terms)))
-            .orElse(null));
+        move.equals(Displacement.NONE) ? null : prospects.findObjection(move).orElse(null),
+        findRefusal(notice, flight, move, moved, terms).orElse(null));
+  }
+
+  private Optional<Sentence> findRefusal(
+      Notice notice, MovableFlight flight, Displacement move, FlightAirspace moved, Terms terms) {
+    return findLock(flight, move)
+        .or(() ->
+            Optional.of(Sentence.of("board.suspended"))
+                .filter(_ ->
+                    !move.equals(Displacement.NONE)
+                        && DeclaredExtents.isRefusedBySuspension(
+                            context, notice, moved.declared(), terms)));
+  }
+
+  /**
+   * Returns whether a possible move may be proposed. An officer can still choose a level of the
+   * opposite direction or of another party, or part a flight from one that it is linked to or meant
+   * to meet, and is then cautioned.
+   */
+  private boolean isAdvisable(
+      Notice notice, MovableFlight flight, Displacement move, FlightProspects all, Terms terms) {
+    FlightAirspace moved = all.after(move).orElseThrow();
+    return !flight.awaitsPermission()
+        && findRefusal(notice, flight, move, moved, terms).isEmpty()
+        && MoveCautions.describeSeparation(flight.ref(), all.presentFindings(), node).isEmpty()
+        && (move.us() == 0 || !isLinked(flight))
+        && (move.feet() == 0
+            || (!endsAtOpposedLevel(flight, move, terms)
+                && LevelWarnings.of(moved.flown(), context, terms).isEmpty()));
+  }
+
+  private boolean isLinked(MovableFlight flight) {
+    return LinkedFlights.among(
+            node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
+        .stream()
+        .anyMatch(group -> group.contains(flight.ref()));
   }
 
   private Optional<Sentence> findLock(MovableFlight flight, Displacement move) {
@@ -148,10 +237,7 @@ public final class OutlookService implements OutlookApi {
     if (endsAtOpposedLevel(flight, move, terms)) {
       cautions.add(Sentence.of("board.caution.opposed"));
     }
-    if (LinkedFlights.among(
-            node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
-        .stream()
-        .anyMatch(group -> group.contains(flight.ref()))) {
+    if (isLinked(flight)) {
       cautions.add(Sentence.of("board.caution.linked"));
     }
     FlightViews.Notice seen = planning.previewAmendment(notice, moved, terms).seen();
@@ -221,12 +307,16 @@ public final class OutlookService implements OutlookApi {
     // A known conflict settles the matter, and an enquiry would needlessly reveal the choice.
     Predicate<FlightProspects> isRuledOut =
         each ->
-            each.conflictsAfter(move).findAny().isPresent()
-                && !(isPartial && each.isImprovedBy(move));
+            isPartial
+                ? each.findObjection(move).isPresent()
+                : each.conflictsAfter(move).findAny().isPresent();
     FlightProspects checked = before;
     if (!isRuledOut.test(before)) {
       enquireAround(flight, moved);
       checked = new FlightProspects(node, flight, terms, blindSpots.get());
+    }
+    if (!isRuledOut.test(checked) && answersRemainingConflict(shift, flight, checked, move)) {
+      return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("board.answers-remaining"));
     }
     return !isRuledOut.test(checked) && checked.isKnownAfter(move)
         ? turn.submit(() ->
@@ -234,8 +324,36 @@ public final class OutlookService implements OutlookApi {
                 notice, shift, moved, terms, false, context.statements()::submit))
         : Reply.refused(
             isRuledOut.test(checked) ? RefusalCodes.MOVE_CONFLICTS : RefusalCodes.NOT_KNOWN,
-            Sentence.of("board.not-applied")
-                .followedBy(Sentence.join(" ", checked.reasonsAfter(move))));
+            explain(checked, move, isPartial));
+  }
+
+  private static Sentence explain(FlightProspects checked, Displacement move, boolean isPartial) {
+    List<Sentence> parts = new ArrayList<>(List.of(Sentence.of("board.not-applied")));
+    parts.add(
+        isPartial
+            ? checked.findObjection(move).orElse(Sentence.EMPTY)
+            : checked.nameConflictsAfter(move));
+    parts.addAll(checked.doubtsAfter(move));
+    parts.removeIf(Sentence::isEmpty);
+    return Sentence.join(" ", parts);
+  }
+
+  /** Returns whether the request would answer WILCO to a conflict that it does not end. */
+  private boolean answersRemainingConflict(
+      NoticeRequest.Shift shift, MovableFlight flight, FlightProspects checked, Displacement move) {
+    String answers = shift.answers();
+    return answers != null
+        && checked
+            .conflictsAfter(move)
+            .map(Contact::finding)
+            .filter(KnownTraffic.Finding::isDeclaredConflict)
+            .map(KnownTraffic.Finding::source)
+            .distinct()
+            .flatMap(each ->
+                conflictTracker
+                    .conflictMessages(flight.ref(), each.flight(), each.party())
+                    .stream())
+            .anyMatch(each -> each.toString().equalsIgnoreCase(answers.strip()));
   }
 
   /** Asks only about the airspace that the amendment would declare, because no move is searched. */

@@ -1,24 +1,21 @@
 package hotline.node.service.plan;
 
-import hotline.airspace.Datum;
-import hotline.airspace.Extent;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
-import hotline.alarms.TitleNames;
-import hotline.api.query.OutlookApi.Nearby;
-import hotline.api.query.OutlookApi.NearbyKind;
+import hotline.api.query.OutlookApi.Obstacle;
+import hotline.api.query.OutlookApi.ObstacleKind;
 import hotline.api.view.EnteredSortie.Span;
+import hotline.flight.Encounter;
 import hotline.flight.FlownRoute;
 import hotline.flight.Heights;
 import hotline.flight.KnownTraffic;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.terms.LevelAllocation;
-import hotline.line.terms.LevelBand;
-import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.service.notice.NoticeService;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +25,11 @@ import java.util.stream.Stream;
 
 /** Reduces volumes to the periods and heights that the profile of a flight draws. */
 final class OutlookShapes {
+  private static final int VOLUMES_MAX = 24;
+
+  /** A conflict that is interrupted for at most this long is described as one period. */
+  private static final Duration PAUSE_MAX = Duration.ofMinutes(2);
+
   private OutlookShapes() {}
 
   /** Returns the levels of a route, without its buffers and without a sortie's climbs. */
@@ -53,46 +55,66 @@ final class OutlookShapes {
         .orElseThrow();
   }
 
-  static List<Span> periodsOf(Stream<TimeInterval> periods) {
-    return joined(periods.map(each -> spanOf(each, new Heights(Datum.STANDARD_PRESSURE, 0, 0))));
+  /** Returns the periods and heights of some volumes. */
+  static List<Span> spansOf(Stream<ExactVolume> volumes) {
+    return joined(volumes.map(each -> spanOf(each.volume().times(), each.volume().heights())));
   }
 
-  static Nearby of(KnownTraffic.Near near, Sentence name) {
-    return new Nearby(
-        near.source().notice() == null ? NearbyKind.KEEP_OUT : NearbyKind.FLIGHT,
-        near.source().party(),
-        name,
-        joined(
-            near.volumes().stream().map(it -> spanOf(it.volume().times(), it.volume().heights()))));
-  }
-
-  static Nearby of(KnownTraffic.Finding doubt, List<Extent> extents, Sentence name) {
-    return new Nearby(
-        NearbyKind.UNKNOWN_FLIGHT,
-        doubt.source().party(),
-        name,
-        joined(extents.stream().map(it -> spanOf(it.times(), it.heights()))));
-  }
-
-  /** Returns the allocated bands of levels, each for as long as the route is in its region. */
-  static List<Nearby> allocationsAlong(List<ExactVolume> route, Terms terms) {
-    List<Nearby> found = new ArrayList<>();
-    for (LevelAllocation.Share share : LevelAllocation.of(terms).shares()) {
-      List<ExactVolume> inside =
-          route.stream().filter(each -> share.cells().meets(each.volume().footprint())).toList();
-      for (LevelBand band : inside.isEmpty() ? List.<LevelBand>of() : share.bands()) {
-        Sentence name =
-            Sentence.of("board.levels-of", TitleNames.party(share.party()), band.toString());
-        var heights = new Heights(Datum.STANDARD_PRESSURE, band.floorFt(), band.ceilingFt());
-        found.add(
-            new Nearby(
-                NearbyKind.LEVELS,
-                share.party(),
-                name,
-                joined(inside.stream().map(each -> spanOf(each.volume().times(), heights)))));
-      }
+  /** Describes one flight or keep-out by its encounters, of which there must be at least one. */
+  static Obstacle obstacleOf(List<Encounter> encounters, Sentence name, boolean isArranged) {
+    List<Encounter> byTime =
+        encounters.stream().sorted(Comparator.comparingLong(it -> it.times().startUs())).toList();
+    List<Span> periods = new ArrayList<>();
+    int inFirstPeriod = 0;
+    for (Encounter each : byTime) {
+      Span next = sharedSpanOf(each);
+      boolean joins =
+          !periods.isEmpty() && !next.start().isAfter(periods.getLast().end().plus(PAUSE_MAX));
+      periods.add(joins ? enclosing(periods.removeLast(), next) : next);
+      inFirstPeriod += periods.size() == 1 ? 1 : 0;
     }
-    return found;
+    KnownTraffic.Finding finding = byTime.getFirst().finding();
+    Position place = byTime.get(inFirstPeriod / 2).place();
+    return new Obstacle(
+        finding.source().id(),
+        switch (finding.kind()) {
+          case KEEP_OUT -> ObstacleKind.KEEP_OUT;
+          case OWN_FLIGHT -> ObstacleKind.OWN_FLIGHT;
+          default -> ObstacleKind.OTHER_FLIGHT;
+        },
+        finding.source().party(),
+        name,
+        isArranged,
+        byTime.stream().noneMatch(each -> each.finding().isAsDeclared()),
+        periods,
+        joined(byTime.stream().map(each -> spanOf(each.times(), each.other().heights()))),
+        NoticeService.toVolumeViews(
+            byTime.stream()
+                .map(Encounter::other)
+                .distinct()
+                .limit(VOLUMES_MAX)
+                .map(each -> new ExactVolume(each, null))
+                .toList()),
+        List.of(place.latNanodegrees(), place.lngNanodegrees()));
+  }
+
+  /** Returns the heights of the flight that are within, or else nearest to, those of the other. */
+  private static Span sharedSpanOf(Encounter encounter) {
+    Span own = spanOf(encounter.times(), encounter.own().heights());
+    Span other = spanOf(encounter.times(), encounter.other().heights());
+    return new Span(
+        own.start(),
+        own.end(),
+        Math.clamp(other.floorFeet(), own.floorFeet(), own.ceilingFeet()),
+        Math.clamp(other.ceilingFeet(), own.floorFeet(), own.ceilingFeet()));
+  }
+
+  private static Span enclosing(Span first, Span next) {
+    return new Span(
+        first.start(),
+        next.end().isAfter(first.end()) ? next.end() : first.end(),
+        Math.min(first.floorFeet(), next.floorFeet()),
+        Math.max(first.ceilingFeet(), next.ceilingFeet()));
   }
 
   private static Span spanOf(TimeInterval times, HeightBand band) {

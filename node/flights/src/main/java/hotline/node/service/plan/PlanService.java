@@ -70,7 +70,7 @@ public final class PlanService implements PlanApi, Closeable {
   private final FlightAdvisor advisor;
   private final MoveSearches moveSearches;
   private final ShiftService shiftService;
-  private final ConflictAnswers conflictAnswers;
+  final ConflictAnswers conflictAnswers;
   private final InterruptedPlans interruptedPlans;
   private final RunningTasks.Reporter progressReporter;
 

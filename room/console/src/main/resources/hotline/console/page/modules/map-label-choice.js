@@ -181,6 +181,7 @@ export function chooseLabels(scene, { prominent, ordinary, markers, shapes }, { 
   );
   const marked = markers
     .filter(({ marker, box }) => box || marker.symbol !== "conflict")
+    .filter(({ marker }) => !marker.symbol.endsWith("number"))
     .map((each) => markerLabel(each, dimmed));
 
   const labels = [

@@ -22,7 +22,10 @@ const OTHER = new Path2D("M0-6.5L4.8 5.5L0 3L-4.8 5.5z");
 const OTHER_WITHOUT_HEADING = new Path2D("M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0");
 const REPORTED = new Path2D("M0-8L5.5 0L0 8L-5.5 0z");
 const LOST = new Path2D("M-4-4l8 8M4-4l-8 8");
+const DISC = new Path2D("M-10 0a10 10 0 1 0 20 0a10 10 0 1 0-20 0");
 const MARKERS = {
+  number: DISC,
+  "hollow-number": DISC,
   conflict: new Path2D("M0-12L11.5 8H-11.5z"),
   stop: new Path2D("M-4.5-11h9L11-4.5v9L4.5 11h-9L-11 4.5v-9z"),
   message: new Path2D("M-10-10h20V6H4l-4 5-4-5h-6z"),
@@ -162,8 +165,8 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
   }
   if (selected && symbol !== "stop")
     paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
-  const fillStyle =
-    symbol === "stop" ? ink().p1 : selected || symbol === "message" ? ink().p2 : ink().pane;
+  const isFilled = selected || symbol === "message" || symbol === "number";
+  const fillStyle = symbol === "stop" ? ink().p1 : isFilled ? ink().p2 : ink().pane;
   pen.save();
   pen.translate(x, y);
   Object.assign(pen, {
@@ -179,6 +182,9 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
   if (symbol === "stop" || symbol === "message") {
     pen.fillStyle = ink()[symbol === "stop" ? "p1-on" : "p2-on"];
     pen.fillText("!", 0, symbol === "stop" ? 1 : -1);
+  } else if (MARKERS[symbol] === DISC) {
+    pen.fillStyle = isFilled ? ink()["p2-on"] : ink().text;
+    pen.fillText(marker.source.name, 0, 1);
   }
   pen.restore();
 }

@@ -4,6 +4,8 @@ import { NM, extentOf, scaleAt } from "./map-units.js";
 export const WORLD_ZOOM = 2;
 const AREA_WIDTH_MIN_M = 60 * NM;
 const FIT_PADDING_PX = [56, 32, 44, 32]; // This leaves room for the floating controls.
+const THUMBNAIL_HEIGHT_PX = 200; // A map that is lower than this has no controls.
+const THUMBNAIL_PADDING_PX = [8, 8, 8, 8];
 
 /** The map opens on the first of these areas that has any points. */
 const AREA_NAMES = /** @type {const} */ ([
@@ -37,7 +39,8 @@ function fitPoints(map, points) {
   const [x, y] = ol.extent.getCenter(extent);
   const reach = (AREA_WIDTH_MIN_M * scaleAt(y)) / 2;
   ol.extent.extend(extent, [x - reach, y, x + reach, y]);
-  map.getView().fit(extent, { size, padding: FIT_PADDING_PX });
+  const padding = size[1] < THUMBNAIL_HEIGHT_PX ? THUMBNAIL_PADDING_PX : FIT_PADDING_PX;
+  map.getView().fit(extent, { size, padding });
   return true;
 }
 

@@ -1,0 +1,44 @@
+package hotline.flight;
+
+import hotline.airspace.Datum;
+import hotline.airspace.DeclaredVolume;
+import hotline.airspace.Position;
+import hotline.airspace.ProtectedVolume.Part;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
+import hotline.flight.KnownTraffic.Finding;
+
+/** One period of a finding, together with the two protected regions that overlap in it. */
+public record Encounter(Finding finding, TimeInterval times, Regions regions) {
+  /** A part of the checked flight's volume, and the part of another volume that it overlaps. */
+  public record Regions(DeclaredVolume own, Part ownPart, DeclaredVolume other, Part otherPart) {}
+
+  public Volume own() {
+    return regions.own.volume();
+  }
+
+  public Volume other() {
+    return regions.other.volume();
+  }
+
+  /** Returns the approximate middle of the area in which the regions overlap. */
+  public Position place() {
+    Position from = regions.ownPart.centre();
+    Position to = regions.otherPart.centre();
+    long distanceMm = from.distanceMm(to);
+    long nearMm = Math.max(-regions.ownPart.radiusMm(), distanceMm - regions.otherPart.radiusMm());
+    long farMm = Math.min(regions.ownPart.radiusMm(), distanceMm + regions.otherPart.radiusMm());
+    long middleMm = Math.clamp((nearMm + farMm) / 2, 0, distanceMm);
+    return middleMm == 0 ? from : from.toward(from.initialBearingMillidegrees(to), middleMm);
+  }
+
+  /**
+   * Returns the height that the regions share. It grows as two aircraft come closer in level. The
+   * difference between two height references is ignored, so the result can be negative.
+   */
+  public long depthFeet() {
+    long top = Math.min(regions.ownPart.ceilingTenthsOfMm(), regions.otherPart.ceilingTenthsOfMm());
+    long bottom = Math.max(regions.ownPart.floorTenthsOfMm(), regions.otherPart.floorTenthsOfMm());
+    return (top - bottom) / Datum.TENTHS_OF_MM_PER_FOOT;
+  }
+}
