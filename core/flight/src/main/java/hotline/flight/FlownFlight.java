@@ -59,6 +59,11 @@ public final class FlownFlight {
     return new LocatedVolumes(OwnPair.essentialVolumesOf(airspace.flown()), minima);
   }
 
+  /** Computes the ground outside which the route cannot conflict with anything. */
+  GroundReach reach() {
+    return GroundReach.of(airspace.flown().volumes(), minima.largest().horizontalMm());
+  }
+
   public NoticeRef ref() {
     return ref;
   }

@@ -7,23 +7,27 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The meetings among all of a party's flights. An update compares only the flights that have
- * changed, so it costs little however many there are. This class is immutable.
+ * changed, and computes the geometry only of pairs that are near each other at the same time. This
+ * class is immutable.
  */
 public final class MeetingTable {
-  public static final MeetingTable EMPTY = new MeetingTable(Set.of(), List.of());
+  public static final MeetingTable EMPTY = new MeetingTable(List.of(), List.of());
 
   /** The next period in which two flights can meet. */
   public record Entry(EntityId first, EntityId second, TimeInterval times, boolean isIntended) {}
 
   private record Pair(FlownFlight first, FlownFlight second, List<TimeInterval> periods) {}
 
-  private final Set<FlownFlight> flights;
+  private record Located(FlownFlight flight, GroundReach reach) {}
+
+  private final List<Located> flights;
   private final List<Pair> pairs;
 
-  private MeetingTable(Set<FlownFlight> flights, List<Pair> pairs) {
+  private MeetingTable(List<Located> flights, List<Pair> pairs) {
     this.flights = flights;
     this.pairs = pairs;
   }
@@ -33,20 +37,29 @@ public final class MeetingTable {
     Set<FlownFlight> present = Set.copyOf(next);
     List<Pair> found = new ArrayList<>(pairs);
     found.removeIf(each -> !present.contains(each.first) || !present.contains(each.second));
-    List<FlownFlight> compared = new ArrayList<>(next.stream().filter(flights::contains).toList());
+    List<Located> compared = new ArrayList<>(flights);
+    compared.removeIf(each -> !present.contains(each.flight));
+    Set<FlownFlight> known = compared.stream().map(Located::flight).collect(Collectors.toSet());
     for (FlownFlight each : next) {
-      if (!flights.contains(each)) {
-        for (FlownFlight other : compared) {
-          List<TimeInterval> periods = KnownTraffic.meetingsOf(each, other);
-          if (!periods.isEmpty()) {
-            boolean isFirst = each.id().compareTo(other.id()) < 0;
-            found.add(isFirst ? new Pair(each, other, periods) : new Pair(other, each, periods));
+      if (!known.contains(each)) {
+        GroundReach reach = each.reach();
+        for (Located other : compared) {
+          if (reach.touches(other.reach)) {
+            addIfMeeting(found, each, other.flight);
           }
         }
-        compared.add(each);
+        compared.add(new Located(each, reach));
       }
     }
-    return new MeetingTable(present, found);
+    return new MeetingTable(compared, found);
+  }
+
+  private static void addIfMeeting(List<Pair> found, FlownFlight one, FlownFlight other) {
+    List<TimeInterval> periods = KnownTraffic.meetingsOf(one, other);
+    if (!periods.isEmpty()) {
+      boolean isFirst = one.id().compareTo(other.id()) < 0;
+      found.add(isFirst ? new Pair(one, other, periods) : new Pair(other, one, periods));
+    }
   }
 
   /** Returns the meetings that have not ended, the earliest first. */
