@@ -145,20 +145,32 @@ public final class WorldGazetteer implements PlaceDirectory {
   @Override
   public Optional<Landmark> townNear(Position position) {
     PlaceTable table = PlaceTable.WORLD;
+    return townsInRange(position, TYPICAL_ZOOM + 1)
+        .min(
+            Comparator.comparingDouble(row ->
+                (distanceNm(row, position) + 3) * (table.labelZoom(row) > TYPICAL_ZOOM ? 3 : 1)))
+        .map(table::landmark);
+  }
+
+  @Override
+  public Optional<Landmark> nearestTown(Position position) {
+    return townsInRange(position, Integer.MAX_VALUE)
+        .min(Comparator.comparingDouble(row -> distanceNm(row, position)))
+        .map(PlaceTable.WORLD::landmark);
+  }
+
+  private static Stream<Integer> townsInRange(Position position, int labelZoomMax) {
+    PlaceTable table = PlaceTable.WORLD;
     double lat = position.latNanodegrees() / 1e9;
     double lng = position.lngNanodegrees() / 1e9;
     double latRange = TOWN_RANGE_NM / NM_PER_DEGREE;
     double lngRange = latRange / Math.cos(Math.toRadians(Math.min(90, Math.abs(lat) + latRange)));
     return table
         .rowsBetween(lat - latRange, lat + latRange)
-        .filter(row -> table.labelZoom(row) <= TYPICAL_ZOOM + 1)
+        .filter(row -> table.labelZoom(row) <= labelZoomMax)
         .filter(row -> 180 - Math.abs(Math.abs(table.lngDegrees(row) - lng) - 180) <= lngRange)
         .filter(row -> distanceNm(row, position) <= TOWN_RANGE_NM && !table.names(row).isAirport())
-        .boxed()
-        .min(
-            Comparator.comparingDouble(row ->
-                (distanceNm(row, position) + 3) * (table.labelZoom(row) > TYPICAL_ZOOM ? 3 : 1)))
-        .map(table::landmark);
+        .boxed();
   }
 
   @Override

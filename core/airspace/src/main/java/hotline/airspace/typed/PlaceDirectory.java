@@ -29,6 +29,11 @@ public interface PlaceDirectory {
   /** Returns a well-known town by which to describe the position, or empty if none is near. */
   Optional<Landmark> townNear(Position position);
 
+  /** Returns the nearest town, however small it is, or empty if none is near. */
+  default Optional<Landmark> nearestTown(Position position) {
+    return townNear(position);
+  }
+
   /** Returns the elevation of the airport at a position, or empty if there is none. */
   default OptionalInt airportElevationFtAt(Position position) {
     return OptionalInt.empty();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -174,7 +175,7 @@ public final class PlaceReader {
             input.gazetteer().flatMap(all -> all.at(at).map(place -> shortNameOf(place, all))))
         .map(name -> new ShortName(name, false))
         .or(() ->
-            nearestNamedPlace(at)
+            nearestNamedPlace(at, PlaceDirectory::nearestTown)
                 .map(place ->
                     new ShortName(place.getKey(), place.getValue().distanceMm(at) > AT_PLACE_MM)));
   }
@@ -205,12 +206,17 @@ public final class PlaceReader {
   }
 
   private Optional<Map.Entry<String, Position>> nearestNamedPlace(Position at) {
+    return nearestNamedPlace(at, PlaceDirectory::townNear);
+  }
+
+  private Optional<Map.Entry<String, Position>> nearestNamedPlace(
+      Position at, BiFunction<PlaceDirectory, Position, Optional<Landmark>> findTown) {
     return nearestNamedPoint(at)
         .filter(point -> point.getValue().distanceMm(at) <= NAMED_POINT_RANGE_MM)
         .or(() ->
             input
                 .gazetteer()
-                .flatMap(gazetteer -> gazetteer.townNear(at))
+                .flatMap(gazetteer -> findTown.apply(gazetteer, at))
                 .map(town -> Map.entry(town.name(), town.position())));
   }
 
