@@ -1,8 +1,7 @@
 package hotline.cli;
 
-import static hotline.cli.Cli.runSuccessfully;
-import static hotline.cli.Cli.singleArgument;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static hotline.cli.RealisticDay.await;
+import static hotline.cli.RealisticDay.awaitSettled;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -10,27 +9,19 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import hotline.api.query.LineApi;
 import hotline.api.request.PlanRequest;
-import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.PlanViews;
 import hotline.console.conflict.ConflictText;
-import hotline.testkit.Await;
 import hotline.testkit.InBrowser;
 import hotline.testkit.LongTest;
 import hotline.text.Language;
 import hotline.text.Languages;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,11 +45,7 @@ class ArrangedDayBrowserTest {
       LineApi north = line.startNode(line.northData).api();
       LineApi south = line.startNode(line.southData).api();
       line.agreeOnFirstTerms();
-      line.changeTerms(
-          "--zone",
-          singleArgument("area=Area=45.8 N 5.9 E;47.8 N 5.9 E;47.8 N 10.5 E;45.8 N 10.5 E"));
-      importDay(line.southData, "south", folder);
-      importDay(line.northData, "north", folder);
+      RealisticDay.declare(line, folder, Instant.now().plus(2, ChronoUnit.DAYS));
       int found = awaitSettled(north, south).size();
       plan(north);
       var _ = awaitSettled(north, south);
@@ -154,17 +141,6 @@ class ArrangedDayBrowserTest {
     await(() -> api.conflicts().conflicts(false).stream().noneMatch(Conflict::awaitsOurAgreement));
   }
 
-  private static void importDay(Path data, String party, Path folder) throws IOException {
-    Path sheet = folder.resolve(party + ".csv");
-    try (InputStream in =
-        ArrangedDayBrowserTest.class.getResourceAsStream("arranged/day-" + party + ".csv")) {
-      String rows = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
-      Files.writeString(
-          sheet, rows.replace("2027-03-04", LocalDate.now(ZoneOffset.UTC).plusDays(2).toString()));
-    }
-    runSuccessfully("notice import --map airports=accept --declare --data", data, sheet);
-  }
-
   private static void plan(LineApi api) {
     assertThat(api.submit(new PlanRequest.Resolve(false)).done()).isTrue();
     await(() -> !api.planner().plan().orElseThrow().state().inProgress());
@@ -173,30 +149,5 @@ class ArrangedDayBrowserTest {
       assertThat(api.submit(new PlanRequest.Apply(plan.id(), null)).done()).isTrue();
       await(() -> !api.planner().plan().orElseThrow().state().inProgress());
     }
-  }
-
-  /** Waits until both nodes have the same record, and know all their conflicts fully. */
-  private static List<Conflict> awaitSettled(LineApi north, LineApi south) {
-    await(() ->
-        north.line().record().size() == south.line().record().size()
-            && north.conflicts().conflicts(false).size()
-                == south.conflicts().conflicts(false).size()
-            && isFullyCompared(north)
-            && isFullyCompared(south));
-    return north.conflicts().conflicts(false);
-  }
-
-  private static boolean isFullyCompared(LineApi api) {
-    List<Conflict> conflicts = api.conflicts().conflicts(false);
-    return api.notices().notices(false).size() == 48
-        && api.progress().runningTasks().isEmpty()
-        && conflicts.stream()
-            .allMatch(each -> each.certainty() == Certainty.EXACT && each.messageId() != null);
-  }
-
-  private static void await(BooleanSupplier condition) {
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(200))
-        .until(condition::getAsBoolean, () -> "the nodes have done their work");
   }
 }

@@ -208,21 +208,22 @@ class FlightFormTest {
   }
 
   @Test
-  void boardReportsFlyingWithOnePressAndEndedAfterAConfirmation() throws Exception {
+  void boardReportsFlyingAtOnceAndEndedAfterAConfirmation() throws Exception {
     try (OfficerBrowser north = OfficerBrowser.open(browser, line.northData)) {
       north.page().setViewportSize(390, 500);
       String row = declareFlight(north, "BOARD6", "FL520-530").replace("/notices/", "#flight-");
       north.navigateTo("/flights");
       assertReadable(north);
 
-      north.locateAll(row + " button[value=ACTIVATED]").click();
+      north.click(north.locateAll(row + " th a"));
+      north.locateAll("#selected button[value=ACTIVATED]").click();
       north.awaitText(row + "[aria-current]", "flying");
       PlaywrightAssertions.assertThat(north.locateAll(row)).isInViewport();
 
-      PlaywrightAssertions.assertThat(north.locateAll(row + " button[value=ENDED]")).isHidden();
-      north.locateAll(row + " summary").click();
+      PlaywrightAssertions.assertThat(north.locateAll("#selected button[value=ENDED]")).isHidden();
+      north.locateAll("#selected .end-flight summary").click();
       north.pressButton("Yes, end BOARD6").awaitText(row + ".past", "ended");
-      north.locateAll(row + " a[href$=repeat]").click();
+      north.locateAll("#selected a[href$=repeat]").click();
       north.awaitText("h1", "Repeat BOARD6").awaitText("[data-note=levels]", "FL520 to FL530");
       assertThat(north.takeErrors()).isEmpty();
     }

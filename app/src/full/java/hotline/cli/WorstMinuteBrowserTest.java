@@ -102,7 +102,8 @@ class WorstMinuteBrowserTest {
     awaitMapLabel(" kt");
     north.screenshot("worst-selected");
     open("/flights");
-    north.click(north.locateAll("main tr:has-text('NOR3') .end-flight summary"));
+    north.click(north.locateAll("main tr:has(th :text('NOR3')) th a"));
+    north.click(north.locateAll("#selected .end-flight summary"));
     north.awaitText("main button:visible", "End and release").screenshot("worst-end-and-release");
     open("/");
   }

@@ -202,7 +202,10 @@ class FlightPagesTest {
     assertThat(next).startsWith("/?select=flight:" + flight.entity() + "&said=");
     assertThat(get(next)).contains("NOR1 (declared): " + ROUTE + ", FL200, ");
     assertThat(get(pathOf(flight))).contains("<h1>NOR1</h1>", "250 kt", "FL190–FL210");
-    for (String address : List.of(pathOf(flight), "/flights?q=NOR1", "/search?q=geneva FL200")) {
+    assertThat(visible(get("/flights?q=NOR1")).replaceAll("<[^>]*>", ""))
+        .contains("Zürich–Geneva", "FL200")
+        .doesNotContain("FL190–FL210", "centre");
+    for (String address : List.of(pathOf(flight), "/search?q=geneva FL200")) {
       assertThat(visible(get(address)))
           .as(address)
           .contains(ROUTE, "FL200")
@@ -359,8 +362,9 @@ class FlightPagesTest {
     String name = north.conflicts().conflicts(false).getFirst().name();
 
     assertThat(visible(get("/flights?show=CONFLICTS")))
-        .contains("CLASH", name, "1 conflict · 2 flights")
+        .contains("CLASH", name, "flights (1)")
         .doesNotContain("SECRET");
+    assertThat(get("/flights").replaceAll("<[^>]*>", "")).contains("1 with South");
     assertThat(visible(get("/search?q=" + name))).contains("Conflict " + name + ": CLASH");
     assertThat(visible(get("/messages"))).contains("Good morning.").doesNotContain(name);
     assertThat(visible(get("/messages?show=all"))).contains("Good morning.", name, "CLASH");

@@ -3,6 +3,7 @@
 @import hotline.api.view.LineAction
 @param hotline.console.page.PageContext page
 !{var plan = page.isObserver() ? null : page.api().planner().plan().orElse(null);}
+!{var rows = plan == null ? null : new hotline.console.board.PlanRows(page, plan);}
 <main class="page" id="main">
   @template.part.refused(page, LineAction.MOVE, page.permissions())
   <div class="stack gap1" id="plan" data-live>
@@ -11,7 +12,7 @@
       @if(plan == null)
         <p>${page.text("plan.introduction")}</p>
       @else
-        <p role="status" class="${plan.state() == PlanState.FAILED ? "lead warn" : "lead"}">${page.localise(plan.summary())}</p>
+        <p role="status" class="${plan.state() == PlanState.FAILED ? "lead warn" : "lead"}">${page.localise(rows.headline())}</p>
       @endif
       @if(plan != null && plan.state().inProgress())
         <progress value="${plan.done()}" max="${Math.max(1, plan.total())}" aria-labelledby="pt"></progress>
@@ -19,7 +20,9 @@
         @template.plan.resolve(page, css = plan == null ? "btn go big" : "btn")
       @endif
     `)
-    @if(plan != null && !plan.moves().isEmpty())@template.plan.moves(page, plan)@endif
-    @if(plan != null && !plan.remaining().isEmpty())@template.plan.remaining(page, plan)@endif
+    @if(plan != null)
+      @if(!plan.moves().isEmpty())@template.plan.moves(page, plan, rows)@endif
+      @if(!plan.remaining().isEmpty())@template.plan.remaining(page, plan, rows)@endif
+    @endif
   </div>
 </main>

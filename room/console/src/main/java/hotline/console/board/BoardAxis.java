@@ -1,76 +1,125 @@
 package hotline.console.board;
 
-import hotline.api.view.EnteredSortie;
-import hotline.console.notice.FlightBoard;
+import static java.util.Comparator.naturalOrder;
+
 import hotline.console.notice.FlightBoard.Row;
+import hotline.console.notice.NoticePage;
 import hotline.console.page.Format;
-import hotline.console.sideview.SideChart;
-import hotline.console.sideview.SideChart.Tick;
+import hotline.console.page.PageContext;
+import hotline.console.present.SortieLegs;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
-/** The time axis that all rows of the board share. Its positions are SVG lengths in percent. */
+/** The time axis that the rows of a board share. A position on it is a percentage of its width. */
 public record BoardAxis(Instant start, Instant end, Instant now) {
-  private static final Duration PAST_SHOWN = Duration.ofHours(1);
-  private static final Duration LENGTH_MIN = Duration.ofHours(2);
+  /** The width that the axis has at least on a desk's screen, by which room for text is judged. */
+  static final double WIDTH_PX = 600;
+
+  /** The position at which a bar is cut, which leaves room for its arrow and its time. */
+  static final double LAST_POSITION = 89;
+
+  private static final Duration LENGTH = Duration.ofMinutes(210);
   private static final Duration LENGTH_MAX = Duration.ofHours(24);
-  private static final long[] TICK_STEPS_S = {1_800, 3_600, 7_200, 10_800, 21_600};
+  private static final Duration PAST_SHOWN = Duration.ofMinutes(20);
+
+  /** The room for the time before the first bar. */
+  private static final Duration LEAD = Duration.ofMinutes(20);
+
+  /** The part of a flight that is kept on the axis where the whole does not fit. */
+  private static final Duration BEGINNING = Duration.ofMinutes(45);
+
+  /** The part of the selected flight for which the axis leaves the earlier rows behind. */
+  private static final Duration SELECTED_SHOWN = Duration.ofHours(2);
+
+  /** The axis moves in these steps, so that the bars stand still between updates of a page. */
+  private static final Duration STEP = Duration.ofMinutes(5);
+
+  private static final long[] TICK_STEPS_S = {3_600, 7_200, 10_800, 21_600};
   private static final int TICKS_MAX = 7;
-  private static final double BAR_WIDTH_MIN = 0.6;
 
-  /** The room that a label needs, in percent of the axis. */
-  private static final double TICK_ROOM = 5;
+  /** The room that half of a tick's label needs, and that the flag of the present needs. */
+  private static final double TICK_ROOM = 3.5;
 
-  private static final double PERIOD_ROOM = 30;
+  private static final double FLAG_ROOM = 16;
 
-  /** A period on the axis. */
-  public record Bar(String x, String width) {}
-
-  /** The place of the text beside a bar, and the SVG {@code text-anchor} of that text. */
-  public record Caption(String x, int dx, String anchor) {}
+  /** A full hour. Its label is empty where it has no room. */
+  public record Tick(double position, String label) {}
 
   /**
-   * Returns the axis for the rows in view. It shows up to a day, and of the flights that are under
-   * way, only the last hour.
+   * Returns the axis for a page of rows. With a selection, it spans three and a half hours that
+   * include the selected flight. Otherwise it is long enough, up to a day, for every row to begin
+   * on it.
    */
-  public static BoardAxis of(FlightBoard board) {
-    Instant now = board.page().now();
-    List<Row> rows =
-        Stream.concat(
-                board.own().rows().stream(),
-                board.showsOthers() ? board.others().rows().stream() : Stream.empty())
-            .toList();
-    Instant recent = now.minus(PAST_SHOWN);
-    Instant first =
-        rows.stream()
-            .map(row -> row.flight().end().isBefore(now) ? row.start() : later(row.start(), recent))
-            .min(Comparator.naturalOrder())
-            .orElse(now);
-    Instant last =
-        rows.stream().map(row -> row.flight().end()).max(Comparator.naturalOrder()).orElse(now);
-    Instant from = later(first, earlier(recent, last.minus(LENGTH_MAX)));
-    from = now.isAfter(from.minus(PAST_SHOWN)) ? earlier(from, now) : from;
-    Instant to = earlier(later(last, from.plus(LENGTH_MIN)), from.plus(LENGTH_MAX));
-    Duration margin = Duration.between(from, to).dividedBy(40);
-    return new BoardAxis(from.minus(margin), to.plus(margin), now);
+  public static BoardAxis of(PageContext page, List<Row> rows) {
+    Instant now = page.now();
+    Instant first = rows.stream().map(row -> firstShown(page, row)).min(naturalOrder()).orElse(now);
+    Instant last = rows.stream().map(row -> firstShown(page, row)).max(naturalOrder()).orElse(now);
+    Optional<Row> selected = rows.stream().filter(Row::isSelected).findFirst();
+    if (selected.isPresent()) {
+      Instant begins = firstShown(page, selected.get());
+      Instant needed =
+          earlier(selected.get().flight().end(), begins.plus(SELECTED_SHOWN))
+              .minus(reachOf(LENGTH));
+      Instant from = later(withPresent(first, now), needed);
+      return beginningAt(earlier(from, begins), LENGTH, now);
+    }
+    // Flights of earlier days do not push the present off the axis.
+    Instant to = last.plus(BEGINNING);
+    Instant earliest = earlier(now.minus(PAST_SHOWN), to.minus(reachOf(LENGTH_MAX)));
+    Instant from = withPresent(later(first, earliest), now);
+    Duration length = LENGTH;
+    while (length.compareTo(LENGTH_MAX) < 0 && from.plus(reachOf(length)).isBefore(to)) {
+      length = length.plusMinutes(30);
+    }
+    return beginningAt(from, length, now);
+  }
+
+  /** Returns the time from the first bar of an axis to the position at which bars are cut. */
+  private static Duration reachOf(Duration length) {
+    return length.multipliedBy((long) LAST_POSITION).dividedBy(100).minus(LEAD).minus(STEP);
+  }
+
+  /** Returns an axis of three and a half hours for flights of which the first begins at a time. */
+  static BoardAxis from(Instant first, Instant now) {
+    return beginningAt(later(first, now.minus(PAST_SHOWN)), LENGTH, now);
+  }
+
+  /** Returns whether the beginning of a flight that starts at a time is on the axis. */
+  boolean hasRoomFor(Instant begins) {
+    return x(begins.plus(BEGINNING)) <= LAST_POSITION;
+  }
+
+  private static BoardAxis beginningAt(Instant first, Duration length, Instant now) {
+    long second = first.minus(LEAD).getEpochSecond();
+    Instant start = Instant.ofEpochSecond(second - Math.floorMod(second, STEP.toSeconds()));
+    return new BoardAxis(start, start.plus(length), now);
+  }
+
+  /** Returns the start of a flight, but for one that is not over, at most the recent past. */
+  private static Instant firstShown(PageContext page, Row row) {
+    return NoticePage.isOver(page, row.notice())
+        ? row.start()
+        : later(row.start(), page.now().minus(PAST_SHOWN));
+  }
+
+  /** Returns the present instead of a time that follows it within an hour. */
+  private static Instant withPresent(Instant first, Instant now) {
+    return now.isAfter(first.minus(1, ChronoUnit.HOURS)) ? earlier(first, now) : first;
   }
 
   private static Instant later(Instant one, Instant other) {
-    return Collections.max(List.of(one, other));
+    return one.isAfter(other) ? one : other;
   }
 
   private static Instant earlier(Instant one, Instant other) {
-    return Collections.min(List.of(one, other));
+    return one.isBefore(other) ? one : other;
   }
 
+  /** Returns the ticks. The first of each day other than today is labelled with its date. */
   public List<Tick> ticks() {
     long seconds = Duration.between(start, end).toSeconds();
     long step =
@@ -80,114 +129,56 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
             second -> second < end.getEpochSecond(),
             second -> second + step)
         .mapToObj(Instant::ofEpochSecond)
-        .filter(at -> x(at) > TICK_ROOM && x(at) < 100 - TICK_ROOM)
-        .map(at -> new Tick(position(at), Format.clockTime(at).substring(0, "HH:mm".length())))
+        .map(at -> new Tick(x(at), labelOf(at, at.minusSeconds(step))))
         .toList();
   }
 
-  /** Returns the position of the present, or empty if the axis does not include it. */
-  public Optional<String> nowPosition() {
-    return now.isBefore(start) || now.isAfter(end) ? Optional.empty() : Optional.of(position(now));
-  }
-
-  /** Returns the position of an instant, or that of the nearer end of the axis. */
-  public String position(Instant at) {
-    return SideChart.percent(x(at));
-  }
-
-  public Bar barOf(Row row) {
-    return bar(row.start(), row.flight().end());
-  }
-
-  /** Returns the stays of a sortie, or the whole of a flight that has no route. */
-  public List<Bar> staysOf(Row row) {
-    Optional<EnteredSortie> sortie = row.flight().sortie();
-    if (sortie.isEmpty()) {
-      boolean isArea = row.flight().entered().filter(it -> !it.isRoute()).isPresent();
-      return isArea ? List.of(barOf(row)) : List.of();
+  private String labelOf(Instant tick, Instant previous) {
+    if (!hasRoomForLabel(tick)) {
+      return "";
     }
-    return sortie.get().legs().stream()
-        .filter(leg -> leg.kind() == EnteredSortie.Kind.STAY)
-        .map(leg -> bar(leg.span().start(), leg.span().end()))
-        .toList();
+    boolean isFirstOfDay = !isSameDay(previous, tick) || !hasRoomForLabel(previous);
+    return (isFirstOfDay && !isSameDay(tick, now) ? dayOf(tick) + " " : "")
+        + SortieLegs.minuteOf(tick);
   }
 
-  /** Returns the periods in which at least one of the flights is in the air. */
-  public List<Bar> unionOf(List<Row> rows) {
-    List<Bar> bars = new ArrayList<>();
-    Instant from = start;
-    Instant to = start;
-    for (Row row : rows.stream().sorted(Comparator.comparing(Row::start)).toList()) {
-      if (row.start().isAfter(end)) {
-        break;
-      }
-      if (row.start().isAfter(to)) {
-        if (to.isAfter(from)) {
-          bars.add(bar(from, to));
-        }
-        from = row.start();
-      }
-      to = later(to, row.flight().end());
-    }
-    if (to.isAfter(from)) {
-      bars.add(bar(from, to));
-    }
-    return bars;
+  private boolean hasRoomForLabel(Instant tick) {
+    double x = x(tick);
+    double room = isSameDay(tick, now) ? TICK_ROOM : 2 * TICK_ROOM;
+    double flag = hasFlagBefore() ? x(now) - FLAG_ROOM : x(now);
+    boolean isCovered = includesNow() && x > flag - room && x < flag + FLAG_ROOM + room;
+    return !isCovered && x >= room && x <= 100 - room;
   }
 
-  /** Returns the positions at which the flights' conflicts begin. */
-  public List<String> conflictsOf(List<Row> rows) {
-    return marksOf(
-        rows,
-        row -> row.conflicts().stream().filter(it -> !it.arranged()).map(it -> it.overlapStart()));
+  /** Returns a time beside a bar, or its date if it is more than half a day from the axis. */
+  String describe(Instant at) {
+    Duration near = Duration.ofHours(12);
+    boolean isNear = at.isAfter(start.minus(near)) && at.isBefore(end.plus(near));
+    return isNear || isSameDay(at, now) ? SortieLegs.minuteOf(at) : dayOf(at);
   }
 
-  /** Returns the positions at which the arranged conflicts of the flights begin. */
-  public List<String> arrangedConflictsOf(List<Row> rows) {
-    return marksOf(
-        rows,
-        row -> row.conflicts().stream().filter(it -> it.arranged()).map(it -> it.overlapStart()));
+  /** Returns the date of a time that is not today, as in {@code 23 Dec}, in its own direction. */
+  private String dayOf(Instant at) {
+    return "\u2068" + Format.timeToTheMinute(at, now).replaceFirst(" \\S+$", "") + "\u2069";
   }
 
-  /** Returns the positions at which the flights begin to meet other flights of this party. */
-  public List<String> meetingsOf(List<Row> rows) {
-    return marksOf(rows, row -> row.meetings().stream().map(it -> it.meeting().start()));
+  private static boolean isSameDay(Instant one, Instant other) {
+    return one.truncatedTo(ChronoUnit.DAYS).equals(other.truncatedTo(ChronoUnit.DAYS));
   }
 
-  /** Returns the positions at which the flights enter keep-outs. */
-  public List<String> keepOutsOf(List<Row> rows) {
-    return marksOf(rows, row -> row.keepOutEntries().stream());
+  public boolean includesNow() {
+    return !now.isBefore(start) && !now.isAfter(end);
   }
 
-  /** Returns each position only once, so that a busy lane stays small. */
-  private List<String> marksOf(List<Row> rows, Function<Row, Stream<Instant>> times) {
-    return rows.stream()
-        .flatMap(row -> times.apply(row).map(at -> later(at, row.start())))
-        .map(at -> SideChart.percent(Math.rint(x(at))))
-        .distinct()
-        .toList();
+  /** Returns whether the flag of the present has room before its line. */
+  public boolean hasFlagBefore() {
+    return x(now) >= FLAG_ROOM;
   }
 
-  /** Places the times of a flight after its bar, or else before it, or else on it. */
-  public Caption captionOf(Row row) {
-    if (x(row.flight().end()) < 100 - PERIOD_ROOM) {
-      return new Caption(position(row.flight().end()), 10, "start");
-    }
-    return x(row.start()) > PERIOD_ROOM
-        ? new Caption(position(row.start()), -10, "end")
-        : new Caption("100%", -4, "end");
-  }
-
-  private Bar bar(Instant from, Instant to) {
-    double left = Math.min(x(from), 100 - BAR_WIDTH_MIN);
-    return new Bar(
-        SideChart.percent(left), SideChart.percent(Math.max(x(to) - left, BAR_WIDTH_MIN)));
-  }
-
-  private double x(Instant at) {
-    double share =
-        (double) (at.getEpochSecond() - start.getEpochSecond())
-            / (end.getEpochSecond() - start.getEpochSecond());
-    return Math.clamp(100 * share, 0, 100);
+  /** Returns the position of an instant, which may be outside the range of 0 to 100. */
+  public double x(Instant at) {
+    return 100.0
+        * (at.getEpochSecond() - start.getEpochSecond())
+        / (end.getEpochSecond() - start.getEpochSecond());
   }
 }

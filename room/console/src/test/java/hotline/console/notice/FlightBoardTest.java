@@ -42,7 +42,7 @@ class FlightBoardTest {
     assertThat(board("q=patrol"))
         .contains(">F10<", ">F39<", "FL384–FL385", "/flights?q=patrol&amp;from=30")
         .doesNotContain(">F40<");
-    assertThat(board("from=30")).contains(">F40<", ">F54<").doesNotContain(">F39<");
+    assertThat(board("from=30")).contains(">F25<", ">F54<").doesNotContain(">F24<");
     assertThat(board("from=9999999")).contains(">F54<");
     assertThat(board("from=-1")).contains(">F10<");
   }
@@ -52,5 +52,16 @@ class FlightBoardTest {
     String selection = "select=flight:" + Samples.entityId(1050);
     assertThat(board(selection)).contains(">F50<", "aria-current").doesNotContain(">F10<");
     assertThat(board("q=F10&" + selection)).contains(">F10<", ">F50<");
+  }
+
+  @Test
+  void selectionLeavesNineRowsAndOutlastsPaging() {
+    String selection = "select=flight:" + Samples.entityId(1020);
+    assertThat(board(selection))
+        .contains(">F19<", ">F27<", "from=18&amp;" + selection)
+        .doesNotContain(">F18<", ">F28<");
+    assertThat(board("from=18&" + selection))
+        .contains(">F28<", ">F36<", "id=\"selected\"")
+        .doesNotContain(">F27<");
   }
 }
