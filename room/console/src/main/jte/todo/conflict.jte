@@ -15,7 +15,7 @@
   !{var profile = page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
   !{boolean answers = profile != null && conflict.asksThisPartyToMove();}
   !{boolean asksFirst = answers && conflict.toBeAnsweredHere() && profile.isOnlyOursAirborne();}
-  !{var unable = conflict.toBeAnsweredHere() ? page.text("side.ask", Format.party(conflict.otherParty())) : page.text("side.unable.button");}
+  !{gg.jte.Content unable = @`<span>${conflict.toBeAnsweredHere() ? page.text("side.ask", Format.party(conflict.otherParty())) : page.text("side.unable.button")}</span>`;}
   <p>
     @template.sideview.conflictState(page, conflict, brief = true)
     @if(call != null && !call.answers().isEmpty())
