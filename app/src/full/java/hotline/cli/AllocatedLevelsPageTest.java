@@ -78,8 +78,8 @@ class AllocatedLevelsPageTest {
 
         desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
         desk.fillField("pasted", SHEET).pressButton("Read the text").screenshot("import");
-        desk.awaitText("main", "FL330 is in the levels of South");
-        desk.page().getByText("FL330 is in the levels of South").scrollIntoViewIfNeeded();
+        desk.click(desk.locateAll(".import-table .remark:has-text('In others’ levels')"));
+        desk.awaitText(".as-read .selected", "FL330 is in the levels of South");
         desk.screenshot("import");
 
         desk.navigateTo("/status").unfold("Condition, zone or time");

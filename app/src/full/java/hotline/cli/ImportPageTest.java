@@ -61,8 +61,8 @@ class ImportPageTest {
       assertThat(desk.locateAll(".map .drafted").count()).isEqualTo(3);
       assertThat(desk.page().evaluate("document.documentElement.scrollWidth <= innerWidth"))
           .isEqualTo(true);
-      desk.awaitText("#ticked-flights", "Exact flights ticked: 1");
-      desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 1 of 1");
+      desk.awaitText("#ticked-flights", "1 exact · 0 broad");
+      desk.pressButton("Declare 1 flight").awaitText("#told", "Items sent: 1 of 1");
       TwoPartyLine.awaitJson(
           line.northData,
           "notice list",
@@ -98,10 +98,10 @@ class ImportPageTest {
       desk.screenshot("flight-plan-questions");
       desk.locateAll("[name=map-category-default]").selectOption("patrol");
       desk.fillField("map-point-WIL", "4711N00754E").fillField("map-stay-radius", "8 NM");
-      desk.locateAll("[name=remember][value=point-WIL]").first().check();
+      assertThat(desk.locateAll("tbody [name=remember][value=point-WIL]").isChecked()).isTrue();
       desk.pressButton("Apply to all items").awaitText("main", "5 min after off-blocks");
       desk.screenshot("flight-plan-review");
-      desk.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
+      desk.pressButton("Declare 2 flights").awaitText("#told", "Items sent: 2 of 2");
 
       Path file = Files.writeString(line.scratchFile("route.gpx"), gpx);
       desk.locateAll("input[type=file]").setInputFiles(file);

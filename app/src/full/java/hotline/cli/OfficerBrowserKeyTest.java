@@ -136,7 +136,7 @@ class OfficerBrowserKeyTest {
         .setInputFiles(new FilePayload("n.geojson", "application/geo+json", file.getBytes(UTF_8)));
     north.pressButton("Read the file").awaitText("#told", "The file was read");
     north.locateAll(".status-line:has(#signs[data-state=own])").waitFor();
-    north.pressButton("Declare the ticked items").awaitText("#told", "Items sent: 2 of 2");
+    north.pressButton("Declare 2 flights").awaitText("#told", "Items sent: 2 of 2");
   }
 
   private static String currentMessageId(OfficerBrowser desk) {

@@ -55,7 +55,7 @@ class SpreadsheetPageTest {
         desk.fillField("pasted", CELLS).screenshot("sheet-pasted");
         desk.pressButton("Read the text").awaitText("main", "Questions about this sheet");
         desk.screenshot("sheet-questions");
-        assertThat(desk.textOf("main")).doesNotContain("Cannot be declared", "Declare the ticked");
+        assertThat(desk.textOf("main")).doesNotContain("Cannot be declared", "Nothing sent yet");
         assertThat(desk.textOf("main .sheet-cells")).contains("Not read", "Four nurses");
         assertThat(desk.locateAll("main .sheet-cells mark").first().innerText()).contains("06:30");
         assertThat(desk.locateAll("#unread-columns input:checked").count()).isOne();
@@ -63,13 +63,13 @@ class SpreadsheetPageTest {
         desk.locateAll("main select[name=map-category-default]").selectOption("transit");
         desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 2");
         desk.screenshot("sheet-rows");
-        desk.awaitText("#ticked-flights", "Exact flights ticked: 2");
+        desk.awaitText("#ticked-flights", "2 exact · 0 broad");
         desk.locateAll("input[name=keys]").first().uncheck();
-        desk.awaitText("#ticked-flights", "Exact flights ticked: 1");
+        desk.awaitText("#ticked-flights", "1 exact · 0 broad");
         desk.locateAll("input[name=keys]").first().check();
         assertThat(desk.textOf("main")).doesNotContain("Questions about this sheet");
 
-        desk.pressButton("Declare the ticked items").awaitText("#row-counts", "Unchanged: 2");
+        desk.pressButton("Declare 2 flights").awaitText("#row-counts", "Unchanged: 2");
         desk.screenshot("sheet-declared");
         TwoPartyLine.awaitJson(
             line.northData,
@@ -101,6 +101,7 @@ class SpreadsheetPageTest {
     desk.locateAll("main input[name=keys]").last().scrollIntoViewIfNeeded();
     desk.screenshot("timetable-rows");
     assertThat(desk.locateAll("main tr:has(input[name=keys]:checked)").innerText())
-        .contains("UN2", "does not interpret the remark", "Vaccines <b>for the clinic");
+        .contains("UN2", "Vaccines <b>for the clinic");
+    desk.awaitText(".as-read .selected", "does not interpret the remark");
   }
 }

@@ -1,4 +1,5 @@
-<%-- The map of a spreadsheet's rows, and its settings, which are named as on the command line. --%>
+<%-- The settings of a spreadsheet, which are named as on the command line. --%>
+@import hotline.api.input.SortieSetting
 @import hotline.api.query.ImportApi
 @import hotline.api.view.SpreadsheetViews
 @import hotline.console.notice.ImportPage
@@ -6,25 +7,24 @@
 @param hotline.console.page.PageContext page
 @param Form form
 @param ImportApi.ImportReview review
-@template.part.pane("ip", page.text("import.map"), body = @`
-  ${ImportPage.renderMap(page, review)}
-  @template.part.fold(form, page.text("import.mapping"), body = @`
-    @template.imports.place(page, form, review)
-    @for(var setting : ImportPage.mappingSettings(review))
-      !{var name = "map-" + setting.name();}
-      @if(SpreadsheetViews.COLUMN_SETTING_NAMES.contains(setting.name()))
-        @template.part.select(form.withFields(name), name, page.localise(setting.name()),
-            ImportPage.sourcePropertyOptions(page, review), preset = setting.value(),
-            none = page.text(setting.usual().isEmpty() ? "import.usual-none" : "import.usual", setting.usual()))
-      @elseif(SpreadsheetViews.SOURCE_SETTING_NAMES.contains(setting.name()))
-        @if(!setting.value().isEmpty())
-          @template.part.field(form.withFields(name), name, page.localise(setting.name()), max = 80, preset = setting.value())
-        @endif
-      @else
-        @template.part.field(form.withFields(name), name, page.word("spreadsheet.ask", setting.name()),
-            max = setting.name().equals(SpreadsheetViews.IGNORE_SETTING) ? 4_000 : 80, preset = setting.value())
+@template.part.fold(form, page.text("import.mapping"), body = @`
+  @template.imports.place(page, form, review)
+  @for(var setting : ImportPage.mappingSettings(review))
+    !{var name = "map-" + setting.name();}
+    @if(SpreadsheetViews.COLUMN_SETTING_NAMES.contains(setting.name()))
+      @template.part.select(form.withFields(name), name, page.localise(setting.name()),
+          ImportPage.sourcePropertyOptions(page, review), preset = setting.value(),
+          none = page.text(setting.usual().isEmpty() ? "import.usual-none" : "import.usual", setting.usual()))
+    @elseif(SpreadsheetViews.SOURCE_SETTING_NAMES.contains(setting.name()))
+      @if(!setting.value().isEmpty())
+        @template.part.field(form.withFields(name), name, page.localise(setting.name()), max = 80, preset = setting.value())
       @endif
-    @endfor
-    @template.part.button(form, "do", "map", page.text("import.apply"))
-  `)
+    @elseif(SortieSetting.POINT.isNamed(setting.name()))
+      @template.part.field(form.withFields(name), name, page.localise(SortieSetting.describe(setting.name())), max = 80, preset = setting.value())
+    @else
+      @template.part.field(form.withFields(name), name, page.word("spreadsheet.ask", setting.name()),
+          max = setting.name().equals(SpreadsheetViews.IGNORE_SETTING) ? 4_000 : 80, preset = setting.value())
+    @endif
+  @endfor
+  @template.part.button(form, "do", "map", page.text("import.apply"))
 `)

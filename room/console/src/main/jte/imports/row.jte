@@ -1,42 +1,45 @@
-<%-- One row of a spreadsheet, with its conflicts. --%>
-@import hotline.api.query.ImportApi
-@import hotline.api.view.LevelFinding
-@import hotline.api.view.NoticePreview
-@import hotline.api.view.SpreadsheetViews
-@import hotline.console.notice.BroadText
+<%-- The line of one item, followed by a line for each of its questions. --%>
+@import hotline.console.notice.ImportRowText
+@import hotline.console.notice.ImportTable
+@import hotline.console.page.AlarmShapes
 @import hotline.console.page.Format
-@import hotline.alarms.TitleNames
 @param hotline.console.page.PageContext page
-@param ImportApi.ImportItem item
-@param SpreadsheetViews.SpreadsheetRow row
+@param hotline.console.page.Form answers
+@param ImportTable table
+@param hotline.console.notice.ImportRow row
 @param boolean preselects
-<tr>
-  <th scope="row">
-    <label>
-      @if(item.declare() != null || item.end() != null)
-        @template.imports.tick("keys", item.key(), preselects && row.preselected(), ImportApi.ImportItem.countFlights(java.util.List.of(item)))
+!{var text = new ImportRowText(page, row);}
+!{var remark = table.remarkOf(row).orElse(null);}
+!{String theirs = row.conflictCount();}
+!{String ours = row.meetingCount();}
+<tbody data-row="${row.index()}" data-outlines="${ImportTable.outlinesOf(row).size()}" data-route="${row.details().route() == null ? null : "true"}"
+       class="${row.details().needsAnswer() ? "asks" : null}">
+  <tr>
+    <td>
+      @if(row.canBeTicked())
+        <label>@template.imports.tick(table.listsFlights() ? "keys" : "ticked", row.item().key(), preselects && row.isPreselected(), ImportTable.Counts.of(java.util.List.of(row)), row.name())</label>
       @endif
-      ${page.word("spreadsheet.change", row.change())}
-    </label>
-    @if(item.declare() != null)<p>${page.word("broad.choice", BroadText.choiceOf(item.declare()))}</p>@endif
-    <p class="soft xs">${Format.isolateValue(row.cell())}</p>
-  </th>
-  <td class="full wrap-ok">
-    <b>${Format.userText(item.label())}</b> ${Format.userText(row.place())}
-    @if(item.from() != null && item.until() != null)
-      <p>${Format.periodHtml(item.from(), item.until(), page.now())} · ${page.localise(item.heights())}</p>
-    @endif
-  </td>
-  <td class="full wrap-ok">
-    @for(var fault : item.faults())<p><b>${page.localise(fault)}</b></p>@endfor
-    @for(var warning : item.warnings())<p><b>${page.localise(warning)}</b></p>@endfor
-    @for(var conflict : row.conflicts())<p><b>${page.text("import.meets", TitleNames.flightOf(conflict.otherParty(), conflict.otherReference()))}</b></p>@endfor
-    @for(var note : item.notes())
-      @if(note.key().equals(LevelFinding.IMPORT_KEY) || note.key().equals(NoticePreview.TERRAIN_IMPORT_KEY))
-        <p><b>${page.localise(note)}</b></p>
+    </td>
+    <th scope="row"><a href="#as-read-${row.index()}">${Format.userText(row.name())}</a></th>
+    <td class="times">${Format.isolateValue(text.times())}</td>
+    <td class="route">${page.localise(text.route())}</td>
+    <td class="levels"><span>${page.localise(text.levels())}</span></td>
+    <td class="conflicts">
+      @if(row.hasNoFlight())–
+      @elseif(theirs.equals("?") && ours.equals("?"))${page.text("review.unknown")}
+      @elseif(theirs.equals("0") && ours.equals("0"))<span class="soft">0</span>
       @else
-        <p class="${note.key().equals(SpreadsheetViews.REMARK_KEY) ? null : "soft xs"}">${page.localise(note)}</p>
+        @if(!theirs.equals("0"))
+          <span class="theirs">${AlarmShapes.renderShape("p2")}<bdi dir="ltr">${theirs}</bdi><span class="hide"> ${page.localise(table.describeOthers())}</span></span>
+        @endif
+        @if(!ours.equals("0"))
+          <span class="among">${AlarmShapes.renderShape("p3")}${ours}<span class="hide"> ${page.text("review.among")}</span></span>
+        @endif
       @endif
-    @endfor
-  </td>
-</tr>
+    </td>
+    <td class="remark${remark != null && remark.gravity().needsAttention() ? " attention" : ""}">@if(remark != null)${page.localise(remark.brief())}@endif</td>
+  </tr>
+  @for(var question : table.questionsIn(row))
+    <tr class="question"><td></td><td colspan="6">@template.imports.question(page, answers, question)</td></tr>
+  @endfor
+</tbody>

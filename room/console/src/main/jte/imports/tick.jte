@@ -1,6 +1,8 @@
-<%-- The box that selects an item, with the flights that it adds to the counts beside the button. --%>
+<%-- The box that selects items, with what it adds to the counts beside the button. --%>
 @param String name
 @param String value
 @param boolean checked
-@param hotline.api.view.BroadViews.FlightCounts counts
-<input type="checkbox" name="${name}" value="${value}" checked="${checked}" data-exact="${counts.exact()}" data-broad="${counts.broad()}">
+@param hotline.console.notice.ImportTable.Counts counts
+@param String label = null
+<input type="checkbox" name="${name}" value="${value}" checked="${checked}" aria-label="${label}"
+       data-exact="${counts.exact()}" data-broad="${counts.broad()}" data-ends="${counts.ends()}">

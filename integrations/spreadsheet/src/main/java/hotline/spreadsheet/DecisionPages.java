@@ -4,29 +4,37 @@ import hotline.airspace.Circle;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.api.RefusedException;
+import hotline.api.query.ImportApi;
+import hotline.api.query.ImportApi.DisplayedImport;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews.FlightCounts;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
+import hotline.api.view.ImportViews.ItemDetails;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.api.view.SpreadsheetViews.RowChange;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Presents the decisions of an import in pages, with the conflicts that each would have. */
 final class DecisionPages {
@@ -48,22 +56,109 @@ final class DecisionPages {
     this.line = line;
   }
 
+  /** An item, and those of its notes that concern its safety or the terms. */
+  private record Checked(ImportItem item, List<Sentence> cautions) {}
+
   /**
-   * Returns one page.
+   * Returns one page, in the order of the file.
    *
    * @param remarksAt the remarks that the file has on the decision with a given index
    */
   ImportReview page(ImportQuery query, FileFacts file, IntFunction<List<Sentence>> remarksAt) {
+    List<Integer> order = IntStream.range(0, decisions.size()).boxed().toList();
+    return page(query, file, remarksAt, order, _ -> {});
+  }
+
+  /** Returns one page for the console, in the order that {@link ImportApi#displayImport} gives. */
+  DisplayedImport display(
+      ImportQuery query, FileFacts file, IntFunction<List<Sentence>> remarksAt) {
+    List<Boolean> waits = decisions.stream().map(each -> needsAnswer(each, file)).toList();
+    List<Integer> order =
+        IntStream.range(0, decisions.size())
+            .boxed()
+            .sorted(
+                Comparator.comparing((Integer i) -> !waits.get(i))
+                    .thenComparing(i -> decisions.get(i).faults.isEmpty())
+                    .thenComparing(
+                        i -> Objects.requireNonNullElse(decisions.get(i).start(), Instant.MAX)))
+            .toList();
+    List<ItemDetails> details = new ArrayList<>();
+    Consumer<Checked> addDetails =
+        checked -> {
+          int index = checked.item.number() - 1;
+          details.add(detailsOf(decisions.get(index), waits.get(index), checked.cautions));
+        };
+    return new DisplayedImport(page(query, file, remarksAt, order, addDetails), details, List.of());
+  }
+
+  private static boolean needsAnswer(RowDecision decision, FileFacts file) {
+    return decision.needsAnswer
+        || decision.faults.stream()
+            .anyMatch(fault ->
+                Stream.concat(
+                        file.questions().stream().map(ImportQuestion::question),
+                        Stream.of(Sentence.of("spreadsheet.awaits-airports")))
+                    .anyMatch(question -> RowPlaceNames.contains(fault, question)));
+  }
+
+  private ItemDetails detailsOf(
+      RowDecision decision, boolean needsAnswer, List<Sentence> cautions) {
+    FlightRow row = decision.row();
+    RowCells cells = decision.cells;
+    return new ItemDetails(
+        row == null || !row.route() ? null : readRoute(row),
+        decision.start(),
+        row != null || cells == null ? List.of() : cells.placeNames.places(),
+        needsAnswer,
+        decision.questions,
+        cautions,
+        null);
+  }
+
+  /** Returns null if the route of a flight that is missing from the sheet is no longer readable. */
+  private @Nullable EnteredFlight readRoute(FlightRow row) {
+    try {
+      return row.hasSortieText()
+          ? line.sorties().apply(row.toRoute())
+          : new EnteredFlight(
+              describePlace(row),
+              true,
+              toLatLng(row.path(line.input()).stream()),
+              List.of(row.floor(), row.ceiling()),
+              row.start(),
+              row.end(),
+              null,
+              0,
+              null);
+    } catch (BadInput e) {
+      return null;
+    }
+  }
+
+  /**
+   * Returns the page that begins at the query's position in a given order of the decisions.
+   *
+   * @param onItem is called for each item of the page, in order
+   */
+  private ImportReview page(
+      ImportQuery query,
+      FileFacts file,
+      IntFunction<List<Sentence>> remarksAt,
+      List<Integer> order,
+      Consumer<Checked> onItem) {
     String find = Objects.requireNonNullElse(query.find(), "").strip().toLowerCase(Locale.ROOT);
     Map<String, List<FlightViews.Conflict>> conflicts =
         line.conflicts().stream().collect(Collectors.groupingBy(FlightViews.Conflict::ownEntity));
     List<ImportItem> items = new ArrayList<>();
-    int number = Math.max(1, Objects.requireNonNullElse(query.from(), 1));
-    for (; number <= decisions.size() && items.size() < SpreadsheetViews.ROWS_PER_PAGE; number++) {
+    int next = Math.max(1, Objects.requireNonNullElse(query.from(), 1));
+    for (; next <= decisions.size() && items.size() < SpreadsheetViews.ROWS_PER_PAGE; next++) {
+      int number = order.get(next - 1) + 1;
       RowDecision each = decisions.get(number - 1);
       String searched = (each.ref + " " + each.label).toLowerCase(Locale.ROOT);
       if (searched.contains(find) || find.equals("#" + number)) {
-        items.add(toItem(number, each, remarksAt.apply(number - 1), conflicts));
+        Checked checked = check(number, each, remarksAt.apply(number - 1), conflicts);
+        items.add(checked.item);
+        onItem.accept(checked);
       }
     }
     List<SpreadsheetViews.RowCount> counts =
@@ -85,7 +180,7 @@ final class DecisionPages {
         line.categories(),
         file.settings(),
         items,
-        number > decisions.size() ? null : number,
+        next > decisions.size() ? null : next,
         new SpreadsheetViews.SpreadsheetSummary(
             file.questions(),
             file.notes(),
@@ -95,7 +190,7 @@ final class DecisionPages {
             new FlightCounts(flights.size() - broadCount, broadCount)));
   }
 
-  private ImportItem toItem(
+  private Checked check(
       int number,
       RowDecision decision,
       List<Sentence> sheetRemarks,
@@ -107,6 +202,7 @@ final class DecisionPages {
     DeclaredFlight flight = decision.flight;
     List<FlightViews.Conflict> conflicts =
         flight == null ? List.of() : known.getOrDefault(flight.entity(), List.of());
+    List<Sentence> cautions = new ArrayList<>();
     NoticeRequest.Declare declare = null;
     NoticeRequest.ChangeState end = null;
     try {
@@ -114,13 +210,15 @@ final class DecisionPages {
       if (request instanceof NoticeRequest.Declare draft) {
         NoticePreview preview = line.preview().apply(draft);
         conflicts = preview.conflicts();
-        preview.crossings().forEach(each -> remarks.add(Sentence.from(each.words())));
-        preview.obstacles().forEach(each -> remarks.add(each.describe()));
-        remarks.addAll(preview.describeLevelsForImport());
+        preview.crossings().forEach(each -> cautions.add(Sentence.from(each.words())));
+        preview.obstacles().forEach(each -> cautions.add(each.describe()));
+        cautions.addAll(preview.describeLevelsForImport());
+        remarks.addAll(cautions);
         Optional.ofNullable(preview.route()).ifPresent(remarks::add);
         if (preview.broad() != null) {
           remarks.add(Sentence.of("broad.declared", preview.broad().flight().words()));
           remarks.addAll(preview.broad().brokenRules());
+          cautions.addAll(preview.broad().brokenRules());
         }
         declare = draft;
       } else if (request instanceof NoticeRequest.ChangeState change) {
@@ -132,29 +230,31 @@ final class DecisionPages {
       faults.add(Sentence.join(": ", List.of(decision.cell, e.sentence())));
     }
     FlightRow row = decision.row();
-    return new ImportItem(
-        number,
-        decision.line,
-        decision.key(),
-        decision.label,
-        false,
-        declare,
-        end,
-        row == null ? null : row.start(),
-        row == null ? null : row.end(),
-        row == null ? Sentence.EMPTY : describeHeights(row),
-        row == null || decision.line == 0 ? List.of() : List.of(outline(row)),
-        faults,
-        decision.warnings,
-        remarks,
-        new SpreadsheetViews.SpreadsheetRow(
-            decision.cell,
-            decision.ref,
-            decision.change(),
-            decision.isPreselected(),
-            flight == null ? null : flight.reference(),
-            row == null ? "" : describePlace(row),
-            conflicts));
+    var item =
+        new ImportItem(
+            number,
+            decision.line,
+            decision.key(),
+            decision.label,
+            false,
+            declare,
+            end,
+            row == null ? null : row.start(),
+            row == null ? null : row.end(),
+            row == null ? Sentence.EMPTY : describeHeights(row),
+            row == null || decision.line == 0 ? List.of() : List.of(outline(row)),
+            faults,
+            decision.warnings,
+            remarks,
+            new SpreadsheetViews.SpreadsheetRow(
+                decision.cell,
+                decision.ref,
+                decision.change(),
+                decision.isPreselected(),
+                flight == null ? null : flight.reference(),
+                row == null ? "" : describePlace(row),
+                conflicts));
+    return new Checked(item, cautions);
   }
 
   private static Sentence describeHeights(FlightRow row) {
@@ -186,6 +286,10 @@ final class DecisionPages {
                     .mapToObj(i -> circle.centre().toward(i * 15_000L, circle.radiusMm()));
           };
     }
+    return toLatLng(corners);
+  }
+
+  private static List<Long> toLatLng(Stream<Position> corners) {
     return corners.flatMap(at -> Stream.of(at.latNanodegrees(), at.lngNanodegrees())).toList();
   }
 }

@@ -98,7 +98,7 @@ public record FlightRow(
         .build();
   }
 
-  private NoticeRequest.Route toRoute() {
+  NoticeRequest.Route toRoute() {
     return hasSortieText()
         ? new NoticeRequest.Route(points, null, null, null, start.toString(), null, null)
         : new NoticeRequest.Route(

@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param subject the flight that the item concerns; it may be null if the item has faults
  * @param plan the sortie; null unless the action is to declare it, and the item has no faults
  * @param concerns the call signs that an item may contradict, if it cannot be read at all
+ * @param needsAnswer whether the item waits for any answer, about the file or about a place
+ * @param questions the questions about its places
  */
 public record ListedSortie(
     int line,
@@ -24,7 +27,9 @@ public record ListedSortie(
     @Nullable Subject subject,
     @Nullable Plan plan,
     List<Sentence> faults,
-    Set<String> concerns) {
+    Set<String> concerns,
+    boolean needsAnswer,
+    List<PlaceQuestion> questions) {
   /** The departure of a GPX path, whose destination is a digest of its points. */
   public static final String GPX_DEPARTURE = "GPX";
 

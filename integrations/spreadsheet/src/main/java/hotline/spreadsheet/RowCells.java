@@ -7,6 +7,7 @@ import hotline.spreadsheet.layout.ColumnMap;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,6 +40,11 @@ final class RowCells {
 
   /** The columns of the cells to which a fault, a warning or a doubt refers. */
   final Set<Integer> markedColumns = new HashSet<>();
+
+  final RowPlaceNames placeNames = new RowPlaceNames(this);
+
+  /** The start of the flight, which is known even if a later cell is unreadable. */
+  @Nullable Instant start;
 
   /** What the titles above the row state. */
   Titles titles = Titles.NONE;

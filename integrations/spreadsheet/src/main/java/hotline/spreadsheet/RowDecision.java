@@ -2,6 +2,7 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
 import hotline.api.view.SpreadsheetViews.RowChange;
@@ -36,6 +37,14 @@ public final class RowDecision {
   /** The further aircraft of a formation, or null if the file names none. */
   @Nullable List<String> members;
 
+  /** The cells of a sheet's row, or null if the decision has another source. */
+  @Nullable RowCells cells;
+
+  /** Whether the item waits for an answer that its source knows of. */
+  boolean needsAnswer;
+
+  List<PlaceQuestion> questions = List.of();
+
   private final @Nullable FlightRow row;
   private final String content;
 
@@ -62,6 +71,9 @@ public final class RowDecision {
     row = source.flight;
     content = source.content;
     this.flight = flight;
+    cells = source.cells;
+    questions = source.questions;
+    needsAnswer = !questions.isEmpty();
     faults.addAll(source.faults);
     doubts = source.cells.doubts;
     warnings.addAll(doubts);
@@ -111,6 +123,8 @@ public final class RowDecision {
     content = row == null ? "" : row.content();
     this.flight = flight;
     doubts = List.of();
+    questions = source.questions();
+    needsAnswer = source.needsAnswer();
     faults.addAll(source.faults());
   }
 
@@ -168,12 +182,27 @@ public final class RowDecision {
     return cell;
   }
 
+  /** Returns the call sign or, if there is none, the cell. */
+  public String name() {
+    return label.isEmpty() ? cell : label;
+  }
+
+  /** Returns the id of the declared flight with which the row is paired, or null. */
+  public @Nullable String entity() {
+    return flight == null ? null : flight.entity();
+  }
+
+  /** Returns the start of the flight, or null if it could not be read. */
+  @Nullable Instant start() {
+    return row != null ? row.start() : cells == null ? null : cells.start;
+  }
+
   boolean isBroad() {
     return Boolean.TRUE.equals(broad);
   }
 
   /** Returns whether carrying out this decision declares or amends a flight. */
-  boolean declaresFlight() {
+  public boolean declaresFlight() {
     return row != null && (change() == RowChange.NEW || change() == RowChange.CHANGED);
   }
 

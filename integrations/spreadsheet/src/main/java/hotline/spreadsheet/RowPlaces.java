@@ -256,12 +256,18 @@ final class RowPlaces {
   private List<String> split(String point, Pattern separator) {
     String text = cells.required(point);
     if (find(text).isPresent()) {
-      return List.of(text.replace(';', ' '));
+      return List.of(cells.placeNames.resolve(text.replace(';', ' ')));
     }
-    List<String> parts = partsOf(text, separator);
+    List<String> places =
+        splitIntoPlaces(point, text, separator).stream().map(cells.placeNames::resolve).toList();
     if (TypedRoute.isInFlightPlanStyle(List.of(text))) {
-      TypedRoute.requireKnownIdentifiers(parts, cells.input);
+      TypedRoute.requireKnownIdentifiers(places, cells.input);
     }
+    return places;
+  }
+
+  private List<String> splitIntoPlaces(String point, String text, Pattern separator) {
+    List<String> parts = partsOf(text, separator);
     if (parts.size() > 1 || !separator.equals(LEG_SEPARATOR_PATTERN)) {
       return parts;
     }

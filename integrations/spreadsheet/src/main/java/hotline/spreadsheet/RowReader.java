@@ -3,6 +3,7 @@ package hotline.spreadsheet;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
@@ -43,6 +44,9 @@ final class RowReader {
 
   /** Whether the row names one of the party's own points. */
   boolean usesOwnPoints;
+
+  /** The questions about the places that keep the row from being read. */
+  List<PlaceQuestion> questions = List.of();
 
   String ref = "";
   String label = "";
@@ -132,6 +136,7 @@ final class RowReader {
 
   private void readFlight(RowTimes times, LocalDate day) {
     Optional<Instant> start = cells.attempt("start", () -> times.readStart(day));
+    cells.start = start.orElse(null);
     Optional<Instant> end =
         start.flatMap(from -> cells.attempt("end", () -> times.readEnd(day, from)));
     Optional<String> category = cells.attempt("category", this::readCategory);

@@ -42,6 +42,7 @@ final class RowSortie {
   /** Reads the sortie, or records the errors and returns empty. */
   Optional<EnteredFlight> read(String field, RowTimes times, LocalDate day) {
     Optional<Instant> start = cells.attempt("start", () -> times.readStart(day));
+    cells.start = start.orElse(null);
     Optional<Instant> end =
         start
             .filter(_ -> times.hasEnd())
@@ -90,6 +91,7 @@ final class RowSortie {
     if (cells.has("to") && rows.size() > 1 && repeats(rows.getLast(), rows.get(rows.size() - 2))) {
       rows.removeLast();
     }
+    rows.replaceAll(cells.placeNames::resolve);
     if (!text.usesDct()) {
       // Every airport is looked up first, so that the question lists all of them.
       for (SortieText.Row row : rows) {

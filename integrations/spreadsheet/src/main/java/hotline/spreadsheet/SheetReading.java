@@ -52,6 +52,9 @@ public final class SheetReading {
     addNotes(sheet);
     rows.forEach(row -> warnIfDistant(row, line));
     rows.forEach(row -> noteOrigins(row, line));
+    rows.stream()
+        .filter(row -> !row.faults.isEmpty())
+        .forEach(row -> row.questions = row.cells.placeNames.questions(line));
     FlightMatcher.refuseDuplicates(rows);
   }
 

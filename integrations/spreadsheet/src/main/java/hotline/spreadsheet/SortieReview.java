@@ -1,5 +1,6 @@
 package hotline.spreadsheet;
 
+import hotline.api.query.ImportApi.DisplayedImport;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.ImportApi.ImportSetting;
@@ -44,15 +45,22 @@ public final class SortieReview {
 
   /** Returns one page of the review. */
   public ImportReview page(ImportQuery query) {
-    var facts =
-        new DecisionPages.FileFacts(
-            file.format(),
-            false,
-            List.of(),
-            file.settings(),
-            file.questions(),
-            file.notes(),
-            List.of());
-    return new DecisionPages(decisions, line).page(query, facts, _ -> List.of());
+    return new DecisionPages(decisions, line).page(query, describeFile(), _ -> List.of());
+  }
+
+  /** Returns one page of the review for an officer's screen. */
+  public DisplayedImport display(ImportQuery query) {
+    return new DecisionPages(decisions, line).display(query, describeFile(), _ -> List.of());
+  }
+
+  private DecisionPages.FileFacts describeFile() {
+    return new DecisionPages.FileFacts(
+        file.format(),
+        false,
+        List.of(),
+        file.settings(),
+        file.questions(),
+        file.notes(),
+        List.of());
   }
 }

@@ -1,5 +1,6 @@
 package hotline.spreadsheet;
 
+import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.layout.Heading;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** An imported XLSX or CSV file, reduced to its tables. This class is immutable. */
 public final class Spreadsheet {
   private static final int SNIFFED_BYTES = 16_384;
+  private static final int SETTINGS_MAX = 1_000;
   private static final int SETTING_LENGTH_MAX = 80;
   private static final int IGNORE_SETTING_LENGTH_MAX = 4_000;
 
@@ -230,7 +232,8 @@ public final class Spreadsheet {
     List<String> headings = decodedWith(settings).headings();
     settings.forEach((name, value) -> {
       boolean isList = name.equals(SpreadsheetViews.IGNORE_SETTING);
-      if (!SpreadsheetViews.SETTING_NAMES.contains(name)
+      boolean isPlace = SortieSetting.POINT.isNamed(name) && settings.size() <= SETTINGS_MAX;
+      if (!(isPlace || SpreadsheetViews.SETTING_NAMES.contains(name))
           || value.length() > (isList ? IGNORE_SETTING_LENGTH_MAX : SETTING_LENGTH_MAX)) {
         throw new BadInput("import.unknown-setting", name, SpreadsheetViews.SETTING_NAMES);
       }

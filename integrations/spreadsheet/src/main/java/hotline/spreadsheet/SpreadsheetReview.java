@@ -2,6 +2,7 @@ package hotline.spreadsheet;
 
 import hotline.airspace.Footprint;
 import hotline.airspace.typed.InputReader;
+import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
@@ -16,6 +17,7 @@ import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Compares a spreadsheet with the party's declared flights, and reports what importing it would
@@ -36,6 +38,9 @@ public final class SpreadsheetReview {
       Function<Footprint, Optional<Sentence>> distanceWarning,
       Function<NoticeRequest.Route, EnteredFlight> sorties,
       Function<String, Optional<Sentence>> origin) {}
+
+  /** The number of answers about places that fit into the form of the settings. */
+  private static final int LISTED_PLACES_MAX = 100;
 
   private final SheetReading sheet;
   private final Environment line;
@@ -74,14 +79,18 @@ public final class SpreadsheetReview {
         decision.warnings.add(Sentence.of("spreadsheet.awaits-dismissal"));
       }
     }
-    ImportReview review = page(query, /* quotesRemarks= */ true);
+    ImportApi.DisplayedImport page =
+        new DecisionPages(decisions, line)
+            .display(query, describeFile(), index -> remarksAt(index, /* mayQuote= */ true));
     List<RowCells> shown =
-        review.items().stream()
-            .filter(item -> item.number() <= rows.size())
-            .map(item -> rows.get(item.number() - 1).cells)
+        page.review().items().stream()
+            .map(ImportApi.ImportItem::number)
+            .filter(number -> number <= rows.size())
+            .sorted()
+            .map(number -> rows.get(number - 1).cells)
             .toList();
     return new ImportApi.DisplayedImport(
-        review, SheetPicture.draw(sheet.tables, shown, rows.isEmpty()));
+        page.review(), page.details(), SheetPicture.draw(sheet.tables, shown, rows.isEmpty()));
   }
 
   /**
@@ -97,32 +106,35 @@ public final class SpreadsheetReview {
    * these for conflicts.
    */
   public ImportReview page(ImportQuery query) {
-    return page(query, /* quotesRemarks= */ false);
+    return new DecisionPages(decisions, line)
+        .page(query, describeFile(), index -> remarksAt(index, /* mayQuote= */ false));
   }
 
-  private ImportReview page(ImportQuery query, boolean quotesRemarks) {
+  private List<Sentence> remarksAt(int index, boolean mayQuote) {
+    return index < sheet.rows.size()
+        ? sheet.rows.get(index).cells.describeRemarks(mayQuote)
+        : List.of();
+  }
+
+  private DecisionPages.FileFacts describeFile() {
+    Stream<String> places =
+        sheet.settings.keySet().stream()
+            .filter(SortieSetting.POINT::isNamed)
+            .sorted()
+            .limit(LISTED_PLACES_MAX);
     List<ImportSetting> settings =
-        SpreadsheetViews.SETTING_NAMES.stream()
+        Stream.concat(SpreadsheetViews.SETTING_NAMES.stream(), places)
             .map(name ->
                 new ImportSetting(
                     name, sheet.settings.getOrDefault(name, ""), sheet.usualHeadings(name)))
             .toList();
-    var file =
-        new DecisionPages.FileFacts(
-            sheet.file.format,
-            sheet.isWindows1252(),
-            sheet.headings(),
-            settings,
-            sheet.questions(),
-            sheet.notes,
-            sheet.unreadColumns());
-    return new DecisionPages(decisions, line)
-        .page(
-            query,
-            file,
-            index ->
-                index < sheet.rows.size()
-                    ? sheet.rows.get(index).cells.describeRemarks(quotesRemarks)
-                    : List.of());
+    return new DecisionPages.FileFacts(
+        sheet.file.format,
+        sheet.isWindows1252(),
+        sheet.headings(),
+        settings,
+        sheet.questions(),
+        sheet.notes,
+        sheet.unreadColumns());
   }
 }

@@ -29,7 +29,7 @@ import hotline.console.keepout.KeepOutForm;
 import hotline.console.message.SignedTranslations;
 import hotline.console.notice.FlightResponses;
 import hotline.console.notice.FlightShift;
-import hotline.console.notice.ImportPage;
+import hotline.console.notice.ImportActions;
 import hotline.console.notice.NoticeForm;
 import hotline.console.notice.NoticePage;
 import hotline.console.page.FieldFeedback;
@@ -173,7 +173,7 @@ final class FormActionHandler {
 
   private FormResponse submit(Request request, Pages.Request form, String page) {
     if (request instanceof NoticeRequest.DeclareImported) {
-      return ImportPage.declareRows(api, form);
+      return ImportActions.declareRows(api, form);
     }
     if (request instanceof NoticeRequest.Declare notice && !form.formField("do").isEmpty()) {
       String newFlightPage = page.endsWith("/repeat") ? page : "/notices/new";
@@ -257,7 +257,7 @@ final class FormActionHandler {
       case READ_BACK ->
           FormResponse.of(api.submit(NoticePage.readReadBackForm(form, path.get(1))), page, page);
       case FIND_SHIFT -> FlightShift.findClearShift(api, form, path.get(1));
-      case IMPORT -> ImportPage.handleForm(api, form);
+      case IMPORT -> ImportActions.handleForm(api, form);
       case STICK ->
           new FormResponse(
               OfflineTransferPage.importFile(api, form.upload()), OfflineTransferPage.PAGE_PATH);

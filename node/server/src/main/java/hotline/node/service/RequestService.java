@@ -48,6 +48,7 @@ import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.health.HealthService;
+import hotline.node.service.imports.ImportMeetings;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.imports.SpreadsheetFlights;
 import hotline.node.service.incident.CaseworkService;
@@ -328,6 +329,7 @@ public final class RequestService implements Closeable {
                 planning,
                 guidance::previewWithKeepOuts,
                 services.conflicts),
+            new ImportMeetings(context, planning, collector),
             store.enteredFlights());
     points = new PointService(context, context.pointStore(), imports);
     casework =

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings that complete an imported flight plan or GPX file. The name of some continues with
- * their subject, as in {@code point-WIL}.
+ * their subject, as in {@code point-WIL}. A spreadsheet also takes {@link #POINT}.
  */
 public enum SortieSetting {
   CATEGORY_DEFAULT("filed.ask.category", Scope.SAVED),
@@ -30,6 +30,9 @@ public enum SortieSetting {
   public static final String FLIGHT_PLAN_FORMAT = "ICAO";
   public static final String GPX_FORMAT = "GPX";
   public static final int VALUE_LENGTH_MAX = 1_000;
+
+  /** A subject is written in capitals, if its script has any. */
+  private static final String SUBJECT_REGEX = "-[\\p{Lu}\\p{Lo}\\p{M}\\d.'-]{1,120}";
 
   /** What a value applies to. Only what depends on neither the route nor the aircraft is saved. */
   private enum Scope {
@@ -55,8 +58,7 @@ public enum SortieSetting {
   public static Optional<SortieSetting> named(String name) {
     return Stream.of(values())
         .filter(each ->
-            name.matches(
-                each.nameFor("") + (each.scope == Scope.SUBJECT ? "-[A-Z\\d-]{1,120}" : "")))
+            name.matches(each.nameFor("") + (each.scope == Scope.SUBJECT ? SUBJECT_REGEX : "")))
         .findFirst();
   }
 
@@ -75,6 +77,11 @@ public enum SortieSetting {
   /** Returns whether the party's list of points can hold the value of a setting. */
   public static boolean canBeRemembered(String name) {
     return named(name).filter(each -> each == POINT || each == AIRWAY).isPresent();
+  }
+
+  /** Returns whether a name is that of this setting, for any subject. */
+  public boolean isNamed(String name) {
+    return named(name).filter(this::equals).isPresent();
   }
 
   /** Returns the name of the setting for a subject, which is empty if the setting has none. */

@@ -2,6 +2,7 @@ package hotline.api.query;
 
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews.FlightCounts;
+import hotline.api.view.ImportViews.ItemDetails;
 import hotline.api.view.SpreadsheetViews;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -86,15 +87,27 @@ public interface ImportApi {
   ImportReview reviewImport(ImportQuery query);
 
   /**
-   * Returns a review for the console. For a spreadsheet, it includes the cells of unread columns,
-   * which may contain personal data, so this method has no HTTP route.
+   * Returns a review for the console. The rows of a day plan or a flight plan are sorted: those
+   * that need an answer, those with errors, and then the others by take-off. The query's {@code
+   * from} and the review's {@code next} count in that order. For a spreadsheet, the result includes
+   * the cells of unread columns, which may contain personal data, so this method has no HTTP route.
    */
   default DisplayedImport displayImport(ImportQuery query) {
-    return new DisplayedImport(reviewImport(query), List.of());
+    ImportReview review = reviewImport(query);
+    return new DisplayedImport(
+        review, review.items().stream().map(_ -> ItemDetails.NONE).toList(), List.of());
   }
 
-  /** A page of a review and, for a spreadsheet, the tables that contain its rows. */
-  record DisplayedImport(ImportReview review, List<SpreadsheetViews.DisplayedTable> tables) {}
+  /**
+   * A page of a review.
+   *
+   * @param details one element for each item of the review
+   * @param tables for a spreadsheet, the tables that contain the page's rows
+   */
+  record DisplayedImport(
+      ImportReview review,
+      List<ItemDetails> details,
+      List<SpreadsheetViews.DisplayedTable> tables) {}
 
   /** Returns an empty workbook with the headings of a day plan. */
   @Query(

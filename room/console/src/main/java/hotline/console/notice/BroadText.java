@@ -51,7 +51,7 @@ public final class BroadText {
         : page.text("broad.exact.learners");
   }
 
-  private static List<String> otherParties(PageContext page) {
+  static List<String> otherParties(PageContext page) {
     return page.line().parties().stream()
         .filter(each -> !each.own())
         .map(each -> Format.party(each.party()))

@@ -1,5 +1,6 @@
 package hotline.console.present;
 
+import com.google.common.geometry.S2LatLng;
 import hotline.api.input.DeclaredPath;
 import hotline.api.input.PlaceReader.ShortName;
 import hotline.api.view.EnteredFlight;
@@ -63,6 +64,17 @@ public final class RouteName {
         : atOrNear("route.area", placeOf(page, centres, 0));
   }
 
+  /** Names an area by the middle of its corners, which are latitudes and longitudes. */
+  public static Sentence ofArea(PageContext page, List<Long> outline) {
+    S2LatLng centre =
+        new S2LatLng(
+            IntStream.range(0, outline.size() / 2)
+                .mapToObj(i -> FlightPlace.toPoint(outline.get(2 * i), outline.get(2 * i + 1)))
+                .reduce((sum, each) -> sum.add(each))
+                .orElseThrow());
+    return atOrNear("route.area", placeOf(page, toLatLng(centre), 0));
+  }
+
   /** Returns the name of a point of a route, or empty if no named point or town is near. */
   public static Optional<ShortName> placeOf(PageContext page, List<Long> latLng, int point) {
     return page.api()
@@ -111,7 +123,10 @@ public final class RouteName {
   }
 
   private static List<Long> centreOf(FlightViews.Volume volume) {
-    var centre = FlightPlace.centreOf(volume);
+    return toLatLng(FlightPlace.centreOf(volume));
+  }
+
+  private static List<Long> toLatLng(S2LatLng centre) {
     return List.of(
         FlightPlace.nanodegrees(centre.latDegrees()), FlightPlace.nanodegrees(centre.lngDegrees()));
   }

@@ -150,6 +150,7 @@ public final class ImportService implements ImportApi {
   private static final Set<String> RESERVATION_FORMATS = Set.of("NOTAM", "OpenAir");
 
   private final SpreadsheetFlights flights;
+  private final ImportMeetings meetings;
   private final EnteredFlightStore enteredFlights;
 
   private final ViewContext context;
@@ -173,7 +174,9 @@ public final class ImportService implements ImportApi {
       ViewContext context,
       Supplier<List<FlightViews.Notice>> noticesSupplier,
       SpreadsheetFlights flights,
+      ImportMeetings meetings,
       EnteredFlightStore enteredFlights) {
+    this.meetings = meetings;
     this.enteredFlights = enteredFlights;
     this.flights = flights;
     this.context = context;
@@ -279,9 +282,15 @@ public final class ImportService implements ImportApi {
   @Override
   public DisplayedImport displayImport(ImportQuery query) {
     CachedFile opened = applyMappingChanges(query);
-    return opened.spreadsheet() == null
-        ? new DisplayedImport(reviewImport(query), List.of())
-        : reviewSpreadsheet(opened).display(query);
+    if (opened.routes() != null) {
+      SortieReview review = reviewSorties(opened, opened.routes());
+      return meetings.addToRows(review.display(query), review.decisions());
+    }
+    if (opened.spreadsheet() != null) {
+      SpreadsheetReview review = reviewSpreadsheet(opened);
+      return meetings.addToRows(review.display(query), review.decisions());
+    }
+    return meetings.addToItems(reviewImport(query));
   }
 
   @Override
@@ -418,6 +427,8 @@ public final class ImportService implements ImportApi {
     settings.values().removeIf(String::isBlank);
     if (before.routes() != null && !settings.equals(before.settings())) {
       settings = SortieAnswers.normalise(settings, context.inputReader());
+    } else if (before.spreadsheet() != null && !settings.equals(before.settings())) {
+      settings = SortieAnswers.normalisePlaces(settings, context.inputReader());
     }
     CachedFile after = before.withSettings(settings, savedNames);
     Boolean isBroad = ImportQuery.isBroad(settings);
@@ -427,8 +438,7 @@ public final class ImportService implements ImportApi {
       } else if (before.spreadsheet() != null) {
         before.spreadsheet().validateSettings(settings);
       }
-      mappingStore.write(
-          before.mappingKey(), before.routes() == null ? settings : SortieAnswers.toSave(settings));
+      mappingStore.write(before.mappingKey(), SortieAnswers.toSave(settings));
       if (choosesDisclosure) {
         broadMemory.remember(before.listsFlights(), Boolean.TRUE.equals(isBroad));
       }

@@ -5,9 +5,12 @@ import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.SortieSetting;
 import hotline.api.input.SortieText;
+import hotline.api.view.ImportViews.PlaceChoice;
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.formats.FiledPlan.Step;
 import hotline.node.points.ListedPlace;
 import hotline.node.points.PointList;
+import hotline.spreadsheet.PlaceChoices;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ final class PlanPlaces {
               ? TypedRoute.findSite(name, input)
               : TypedRoute.findIdentifier(name, input);
     } catch (BadInput ambiguous) {
-      var _ = answers.ask(SortieSetting.POINT, name, List.of());
+      askForPoint(name, PlaceChoices.listedIn(ambiguous.sentence(), input, _ -> true));
       draft.refuse(ambiguous.sentence());
       return List.of();
     }
@@ -64,10 +67,15 @@ final class PlanPlaces {
     if (step.role() == Step.Role.AIRWAY) {
       return bendsOf(steps.get(index - 1).name(), name, steps.get(index + 1).name());
     }
-    var _ = answers.ask(SortieSetting.POINT, name, List.of());
+    askForPoint(name, List.of());
     draft.refuse(
         step.role() == Step.Role.SITE ? "filed.unknown-site" : "filed.unknown-point", name);
     return List.of();
+  }
+
+  private void askForPoint(String name, List<PlaceChoice> choices) {
+    var _ = answers.ask(SortieSetting.POINT, name, List.of());
+    draft.questions.add(new PlaceQuestion(SortieSetting.POINT.nameFor(name), name, choices));
   }
 
   /**
@@ -95,6 +103,8 @@ final class PlanPlaces {
     }
     Optional<String> bends = answers.ask(SortieSetting.AIRWAY, stretch, List.of());
     if (bends.isEmpty()) {
+      draft.questions.add(
+          new PlaceQuestion(SortieSetting.AIRWAY.nameFor(stretch), stretch, List.of()));
       draft.refuse("filed.unknown-airway", airway);
     } else {
       note(stretch, Sentence.of("filed.origin.answer"));

@@ -148,6 +148,8 @@ final class RouteFileConverter {
             draft.subject,
             plan,
             List.copyOf(draft.faults),
-            draft.concerns));
+            draft.concerns,
+            answers.takeHasAsked(),
+            draft.questions.stream().distinct().toList()));
   }
 }

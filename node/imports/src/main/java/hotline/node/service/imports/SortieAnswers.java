@@ -48,6 +48,8 @@ final class SortieAnswers {
   private final Set<String> offered = new LinkedHashSet<>();
   private final Map<String, ImportQuestion> questions = new LinkedHashMap<>();
 
+  private boolean hasAsked;
+
   SortieAnswers(Map<String, String> settings) {
     this.settings = settings;
   }
@@ -75,6 +77,7 @@ final class SortieAnswers {
         find(setting, subject).filter(each -> choices.isEmpty() || choices.contains(each));
     String name = setting.nameFor(subject);
     if (value.isEmpty()) {
+      hasAsked = true;
       questions.putIfAbsent(name, new ImportQuestion(name, SortieSetting.describe(name), choices));
     }
     return value;
@@ -82,6 +85,13 @@ final class SortieAnswers {
 
   Optional<String> ask(SortieSetting setting) {
     return ask(setting, "", List.of());
+  }
+
+  /** Returns whether a necessary setting has been missing since the last call of this method. */
+  boolean takeHasAsked() {
+    boolean result = hasAsked;
+    hasAsked = false;
+    return result;
   }
 
   List<ImportQuestion> questions() {
@@ -177,6 +187,32 @@ final class SortieAnswers {
       }
       case RATE, ELEVATION, CATEGORY_DEFAULT -> requireOneItem(value);
     };
+  }
+
+  /**
+   * Validates the places among the settings of a spreadsheet. A name with its country stays as it
+   * is, so that the flight shows it, and any other place becomes coordinates.
+   *
+   * @throws BadInput if a place is unknown or ambiguous
+   */
+  static Map<String, String> normalisePlaces(Map<String, String> settings, InputReader input) {
+    Map<String, String> normalised = new HashMap<>(settings);
+    normalised.replaceAll((name, value) -> {
+      if (!SortieSetting.POINT.isNamed(name)) {
+        return value;
+      }
+      try {
+        String coordinates = ImportedLegs.write(input.position(value));
+        return value.matches("[\\p{L}\\p{M}-]+(?:, [A-Z]{2}){1,2}") ? value : coordinates;
+      } catch (BadInput e) {
+        throw new BadInput(
+            "import.bad-value",
+            SortieSetting.subjectOf(name),
+            AirspaceItem.truncate(value),
+            e.sentence());
+      }
+    });
+    return normalised;
   }
 
   private static String checkLevels(String value, InputReader input) {

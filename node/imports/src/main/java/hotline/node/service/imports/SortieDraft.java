@@ -1,5 +1,6 @@
 package hotline.node.service.imports;
 
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.spreadsheet.ListedSortie;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -16,6 +17,7 @@ final class SortieDraft {
   final List<Sentence> faults = new ArrayList<>();
   final List<Sentence> warnings = new ArrayList<>();
   final List<Sentence> notes = new ArrayList<>();
+  final List<PlaceQuestion> questions = new ArrayList<>();
   Set<String> concerns = Set.of();
   String label = "";
   String text = "";

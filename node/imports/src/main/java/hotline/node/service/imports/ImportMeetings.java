@@ -1,0 +1,193 @@
+package hotline.node.service.imports;
+
+import hotline.api.RefusedException;
+import hotline.api.query.ImportApi.DisplayedImport;
+import hotline.api.query.ImportApi.ImportItem;
+import hotline.api.query.ImportApi.ImportReview;
+import hotline.api.request.NoticeRequest;
+import hotline.api.view.ImportViews.ItemDetails;
+import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
+import hotline.flight.KnownTraffic.Source;
+import hotline.line.terms.Terms;
+import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.DraftedFlight;
+import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.TrafficCollector;
+import hotline.spreadsheet.FlightRow;
+import hotline.spreadsheet.RowDecision;
+import hotline.text.BadInput;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds where the items of a review would meet this party's other flights, as if the whole file
+ * were declared. It sends nothing and stores nothing. This class is thread-safe.
+ */
+public final class ImportMeetings {
+  /** The most flights that one page is compared with. Beyond it, its meetings are unknown. */
+  private static final int FLIGHTS_MAX = 1_000;
+
+  /** The most by which the margins of two sorties can extend their periods towards each other. */
+  private static final Duration MARGINS = Duration.ofHours(2);
+
+  /**
+   * A flight of the file.
+   *
+   * @param request the request that declares or amends it, or null if the file does not change it
+   * @param entity the id of the flight that is declared already, or null
+   */
+  private record Listed(
+      String name, NoticeRequest.@Nullable Declare request, @Nullable String entity) {}
+
+  private final ViewContext context;
+  private final PlanningService planning;
+  private final TrafficCollector collector;
+
+  public ImportMeetings(ViewContext context, PlanningService planning, TrafficCollector collector) {
+    this.context = context;
+    this.planning = planning;
+    this.collector = collector;
+  }
+
+  /** Completes a page of an airspace file. Its meetings are known only if it has every item. */
+  DisplayedImport addToItems(ImportReview review) {
+    List<ImportItem> items = review.items();
+    List<ItemDetails> details = items.stream().map(_ -> ItemDetails.NONE).toList();
+    long shown =
+        items.stream().filter(it -> !it.setAside()).map(ImportItem::number).distinct().count();
+    if (shown == review.count() - review.setAside()) {
+      details =
+          addMeetings(
+              details,
+              items.stream().map(it -> new Listed(nameOf(it), it.declare(), null)).toList());
+    }
+    return new DisplayedImport(review, details, List.of());
+  }
+
+  private static String nameOf(ImportItem item) {
+    return item.label().isEmpty() ? "#" + item.number() : item.label();
+  }
+
+  /** Completes a page of a day plan or a flight plan. The rows of all other pages count too. */
+  DisplayedImport addToRows(DisplayedImport page, List<RowDecision> decisions) {
+    return new DisplayedImport(
+        page.review(),
+        compareRows(page.review().items(), page.details(), decisions),
+        page.tables());
+  }
+
+  private List<ItemDetails> compareRows(
+      List<ImportItem> items, List<ItemDetails> details, List<RowDecision> decisions) {
+    List<Listed> listed = new ArrayList<>();
+    Map<Integer, RowDecision> others = new LinkedHashMap<>();
+    IntStream.range(0, decisions.size()).forEach(i -> others.put(i + 1, decisions.get(i)));
+    for (ImportItem item : items) {
+      RowDecision decision = Objects.requireNonNull(others.remove(item.number()));
+      boolean remains = item.faults().isEmpty() && item.end() == null;
+      listed.add(new Listed(nameOf(item), item.declare(), remains ? decision.entity() : null));
+    }
+    Instant from = timesOf(items).min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+    Instant until = timesOf(items).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
+    others.values().removeIf(each -> !isNear(each.row(), from, until) || !each.declaresFlight());
+    if (listed.size() + others.size() > FLIGHTS_MAX) {
+      return details;
+    }
+    for (RowDecision each : others.values()) {
+      requestOf(each).ifPresent(request -> listed.add(new Listed(each.name(), request, null)));
+    }
+    return addMeetings(details, listed);
+  }
+
+  private static Stream<Instant> timesOf(List<ImportItem> items) {
+    return items.stream()
+        .flatMap(it -> Stream.concat(Stream.ofNullable(it.from()), Stream.ofNullable(it.until())));
+  }
+
+  private static boolean isNear(@Nullable FlightRow row, Instant from, Instant until) {
+    return row != null
+        && row.start().isBefore(until.plus(MARGINS))
+        && row.end().isAfter(from.minus(MARGINS));
+  }
+
+  private Optional<NoticeRequest.Declare> requestOf(RowDecision decision) {
+    try {
+      return decision.request(context.inputReader()).map(NoticeRequest.Declare.class::cast);
+    } catch (BadInput e) {
+      return Optional.empty(); // The row's own page reports the error.
+    }
+  }
+
+  /** Completes the details, which belong to the first flights of the list. */
+  private List<ItemDetails> addMeetings(List<ItemDetails> details, List<Listed> listed) {
+    Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
+    KnownTraffic declared = collector.within(List.of(), terms);
+    Map<String, FlownFlight> flightsById = new LinkedHashMap<>();
+    declared.ownFlights().forEach(each -> flightsById.put(each.id().hex(), each));
+    Map<String, String> namesById = new HashMap<>();
+    List<Optional<FlownFlight>> subjects = new ArrayList<>();
+    for (Listed each : listed) {
+      Optional<FlownFlight> flight =
+          each.request == null
+              ? Optional.ofNullable(each.entity).map(flightsById::get)
+              : draftOf(each.request, terms);
+      flight.ifPresent(it -> {
+        flightsById.put(it.id().hex(), it);
+        namesById.put(it.id().hex(), each.name);
+      });
+      subjects.add(flight);
+    }
+    if (flightsById.size() > FLIGHTS_MAX) {
+      return details;
+    }
+    List<KnownTraffic.Entry> entries = new ArrayList<>();
+    for (FlownFlight each : flightsById.values()) {
+      entries.add(new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), each));
+    }
+    var traffic =
+        new KnownTraffic(
+            context.party(), entries, terms.minima(), terms.granularity(), declared.nowUs());
+    return IntStream.range(0, details.size())
+        .mapToObj(i ->
+            details
+                .get(i)
+                .withMeetings(
+                    subjects.get(i).map(it -> namesMetBy(it, traffic, namesById)).orElse(null)))
+        .toList();
+  }
+
+  private Optional<FlownFlight> draftOf(NoticeRequest.Declare request, Terms terms) {
+    try {
+      DraftedFlight draft = planning.parseDraftFlight(request);
+      return Optional.of(
+          collector
+              .flown()
+              .flightOf(draft.notice().versionRef(), draft.airspace(), request, terms));
+    } catch (RefusedException e) {
+      return Optional.empty(); // It cannot be declared, so it meets nothing.
+    }
+  }
+
+  private List<String> namesMetBy(
+      FlownFlight flight, KnownTraffic traffic, Map<String, String> namesById) {
+    return traffic.findingsOf(flight).stream()
+        .filter(each -> each.kind() == KnownTraffic.Kind.OWN_FLIGHT)
+        .map(KnownTraffic.Finding::source)
+        .distinct()
+        .map(each ->
+            Objects.requireNonNullElseGet(
+                namesById.get(each.id()), () -> collector.nameOf(each).toString()))
+        .toList();
+  }
+}
