@@ -1,6 +1,7 @@
 // Makes the frame live: it connects the page to the node's events, runs the clocks, and reports a
 // lost node within seconds. Every page also works without this module.
 import "./board-choice.js";
+import { followBoardKeys } from "./board-keys.js";
 import { sendInPlace, startListActions } from "./list-actions.js";
 import { startListLayout } from "./list-layout.js";
 import { nextUpdateNumber, showUpdate } from "./live-regions.js";
@@ -87,6 +88,7 @@ synchroniseClock();
 startListActions();
 followPresses();
 followAim();
+followBoardKeys();
 startListLayout();
 rememberStripsFold();
 connectToStream();
