@@ -29,6 +29,6 @@
       @endif
     </svg>
   @endfor
-  @for(var time : lane.times())<text x="${percent(time.x())}" dx="${time.dx()}" y="50%" dy="4.5" text-anchor="${time.anchor()}">${time.text()}</text>@endfor
-  @if(remark != null)<text class="remark" x="${percent(remark.x())}" dx="${remark.dx()}" y="50%" dy="4.5" text-anchor="${remark.anchor()}">${remark.text()}</text>@endif
+  @for(var time : lane.times())<text x="${percent(time.x())}" dx="${time.dx()}" y="50%" dy="4.5" text-anchor="${time.anchor()}"><tspan>${time.text()}</tspan></text>@endfor
+  @if(remark != null)<text class="remark" x="${percent(remark.x())}" dx="${remark.dx()}" y="50%" dy="4.5" text-anchor="${remark.anchor()}"><tspan>${remark.text()}</tspan></text>@endif
 </svg>

@@ -144,7 +144,7 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
 
   private boolean hasRoomForLabel(Instant tick) {
     double x = x(tick);
-    double room = isSameDay(tick, now) ? TICK_ROOM : 2 * TICK_ROOM;
+    double room = isSameDay(tick, now) ? TICK_ROOM : 2.5 * TICK_ROOM;
     double flag = hasFlagBefore() ? x(now) - FLAG_ROOM : x(now);
     boolean isCovered = includesNow() && x > flag - room && x < flag + FLAG_ROOM + room;
     return !isCovered && x >= room && x <= 100 - room;
@@ -157,9 +157,9 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
     return isNear || isSameDay(at, now) ? SortieLegs.minuteOf(at) : dayOf(at);
   }
 
-  /** Returns the date of a time that is not today, as in {@code 23 Dec}, in its own direction. */
+  /** Returns the date of a time that is not today, as in {@code 23 Dec}. */
   private String dayOf(Instant at) {
-    return "\u2068" + Format.timeToTheMinute(at, now).replaceFirst(" \\S+$", "") + "\u2069";
+    return Format.timeToTheMinute(at, now).replaceFirst(" \\S+$", "");
   }
 
   private static boolean isSameDay(Instant one, Instant other) {

@@ -39,8 +39,10 @@ public final class PlanRows {
    * @param row null if the flight is no longer known
    */
   public record MoveRow(PlannedMove move, @Nullable Row row) {
+    /** Returns the earlier of the starts before and after the move. */
     private Instant start() {
-      return row == null ? move.start() : row.start();
+      long toOtherStart = move.applied() ? -move.seconds() : move.seconds();
+      return row == null ? move.start() : row.start().plusSeconds(Math.min(0, toOtherStart));
     }
 
     /** Returns whether nothing but this move has amended the flight. */
