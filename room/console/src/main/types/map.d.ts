@@ -133,7 +133,7 @@ interface MapAircraft {
 
 interface MapMarker {
   key: string;
-  symbol: "conflict" | "stop" | "message" | "place" | "number" | "hollow-number";
+  symbol: "conflict" | "stop" | "message" | "place" | "number" | "own-number" | "hollow-number";
   source: MarkerSource;
   point: MapPoint;
   selected: boolean;

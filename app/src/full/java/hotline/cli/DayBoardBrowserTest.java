@@ -7,168 +7,204 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import hotline.api.query.LineApi;
-import hotline.api.request.NoticeRequest;
+import hotline.api.query.OutlookApi.FlightOutlook;
+import hotline.api.query.OutlookApi.Prospect;
+import hotline.api.view.FlightMoves.SuggestedMove;
+import hotline.api.view.FlightViews.Notice;
 import hotline.testkit.InBrowser;
 import hotline.text.Language;
 import hotline.text.Languages;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plans a day from a sheet, resolves its conflicts on the board, and takes a late sortie. */
+/**
+ * Resolves conflicts of the realistic day in the panel of the board, and takes a late sortie. Each
+ * language continues with the day as the previous one has left it.
+ */
 @InBrowser
 class DayBoardBrowserTest {
-  private static final int SORTIES = 12;
+  private static final int PANEL_HEIGHT_MAX_PX = 355;
+  private static final int OUTLINE_HEIGHT_MIN_PX = 6;
 
-  private final Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+  @TempDir static Path folder;
+  private static TwoPartyLine line;
+  private static LineApi north;
 
-  private Instant in(int minutes) {
-    return now.plus(minutes, ChronoUnit.MINUTES);
+  @BeforeAll
+  static void declareTheDay() throws Exception {
+    line = new TwoPartyLine(folder);
+    north = line.startNode(line.northData).api();
+    LineApi south = line.startNode(line.southData).api();
+    line.agreeOnFirstTerms();
+    RealisticDay.declare(line, folder, inMinutes(120));
+    assertThat(RealisticDay.awaitSettled(north, south)).hasSizeGreaterThan(30);
   }
 
-  /** Sortie 0 should have left six minutes ago. Each sortie flies along a latitude of its own. */
-  private String sheet() {
-    StringBuilder sheet = new StringBuilder("call sign\tcategory\tdate\tstart\troute\n");
-    for (int i = 0; i < SORTIES; i++) {
-      String start = in(i == 0 ? -6 : 60 + 15 * i).toString();
-      int lat = 30 + i;
-      sheet.append("HAWK" + i + "\tpatrol\t" + start.substring(0, 10) + "\t");
-      sheet.append(start.substring(11, 16) + "Z\t");
-      sheet.append(lat + "N 7E [take off 1000 ft, 300 kt, rate 3000 ft/min] to ");
-      sheet.append(lat + "N 9E [FL190, stay 20 min, 5 NM] to " + lat + "N 7E [land 1000 ft]\n");
-    }
-    return sheet.toString();
+  @AfterAll
+  static void stopLine() throws IOException {
+    line.close();
   }
 
-  private void declareOnTheOrbitOf(LineApi south, int sortie) {
-    var area =
-        new NoticeRequest.Volume(
-            List.of("3 NM around " + (30 + sortie) + "N 9E"),
-            null,
-            "FL180",
-            "FL190",
-            in(85 + 15 * sortie).toString(),
-            "for 10 min",
-            null);
-    var reply =
-        south.submit(NoticeRequest.Declare.builder("patrol").volumes(List.of(area)).build());
-    assertThat(reply.done()).as(reply.toString()).isTrue();
+  private static Instant inMinutes(int minutes) {
+    return Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(minutes, ChronoUnit.MINUTES);
   }
 
-  private static Locator row(OfficerBrowser desk, int sortie) {
-    return desk.locateAll(".board tr:has(th :text-is('HAWK" + sortie + "'))");
+  private static FlightOutlook outlookOf(Notice flight) {
+    return north.outlooks().outlook(flight.entity(), new SuggestedMove(0, 0)).orElseThrow();
   }
 
-  private static void apply(OfficerBrowser desk, int sortie) {
-    assertThat(desk.locateAll("#selected .trace.proposed polygon").count()).isPositive();
-    assertThat(row(desk, sortie).locator(".mark").count()).isPositive();
-    desk.click(desk.locateAll("#apply button")).awaitText("#told:not(.p2)", "HAWK" + sortie);
-    desk.locateAll(".board tr[aria-current]:not(:has(.mark))").waitFor();
+  private static Notice flightWith(Predicate<FlightOutlook> condition) {
+    return north.notices().notices(false).stream()
+        .filter(each -> each.own() && condition.test(outlookOf(each)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Locator row(OfficerBrowser desk, String callSign) {
+    return desk.locateAll(".board tr:has(th :text-is('" + callSign + "'))");
+  }
+
+  private static void select(OfficerBrowser desk, Notice flight) {
+    desk.navigateTo("/flights?select=flight:" + flight.entity());
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"en", "ar", "ru", "tr"})
-  void dayIsPlannedResolvedAndFlown(String code, @TempDir Path folder) throws Exception {
+  @CsvSource({"en, 30", "ar, 31", "ru, 32", "tr, 33"})
+  void conflictsAreResolvedAndALateSortieLeaves(String code, int latitude) throws Exception {
     Language language = Languages.BUILT_IN.get(code);
-    try (TwoPartyLine line = new TwoPartyLine(folder);
-        Playwright playwright = OfficerBrowser.createPlaywright()) {
-      line.startNode(line.northData);
-      LineApi south = line.startNode(line.southData).api();
-      line.agreeOnFirstTerms();
-      List.of(2, 5, 8).forEach(sortie -> declareOnTheOrbitOf(south, sortie));
+    try (Playwright playwright = OfficerBrowser.createPlaywright()) {
       Browser browser = OfficerBrowser.launchChromium(playwright);
       try (OfficerBrowser desk = OfficerBrowser.open(browser, line.northData)) {
         desk.page().setViewportSize(1_366, 768);
         desk.navigateTo("/phrases")
             .click(desk.locateAll("main [name=language][value=" + code + "]"));
         desk.locateAll("html[lang=" + code + "][dir=" + language.direction() + "]").waitFor();
-        desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
-        desk.fillField("pasted", sheet()).pressButton(language.text("import.read-text"));
-        desk.screenshot("board-sheet-" + code);
-        assertThat(desk.locateAll("input[name=keys]:checked").count()).isEqualTo(SORTIES);
-        desk.pressButton(language.text("import.declare"));
-        TwoPartyLine.awaitJson(
-            line.northData,
-            "conflict list",
-            all ->
-                all.valueStream()
-                        .filter(it -> it.get("certainty").asString().equals("EXACT"))
-                        .count()
-                    == 3);
 
-        desk.navigateTo("/flights").screenshot("board-day-" + code);
-        for (int i = 0; i < SORTIES; i++) {
-          PlaywrightAssertions.assertThat(row(desk, i)).isInViewport();
-        }
-        checkTheLateSortieAmongConflicts(desk, language);
-        resolveByTimeLevelAndProposal(desk, language);
-        TwoPartyLine.awaitJson(line.northData, "conflict list", all -> all.isEmpty());
-
-        desk.click(row(desk, 0).locator("[data-key=ready]"));
-        desk.awaitText(".take-off-answer", language.text("take-off.result.clear"));
-        desk.screenshot("board-ready-" + code);
-        desk.click(desk.locateAll("#departure button[value=NOW]"));
-        desk.awaitText(
-            ".board tr:has-text('HAWK0') .state", language.text("notice.state.activated"));
+        assertPanelShowsEachConflict(desk, flightWith(it -> it.present().conflicts() > 8));
+        desk.screenshot("board-crowded-" + code);
+        Notice onMap = flightWith(it -> it.present().conflicts() == 2);
+        assertPanelShowsEachConflict(desk, onMap);
+        desk.screenshot("board-day-" + code);
+        chooseWithTheKeyboard(desk, onMap);
+        applyAProposalThatLeavesConflicts(desk, code);
+        takeALateSortie(desk, language, latitude);
         assertThat(desk.takeErrors()).isEmpty();
       }
-      chooseOnAPhoneWithoutScripts(browser, line, code);
+      chooseOnAPhoneWithoutScripts(browser, code);
     }
   }
 
-  /** The late sortie cannot fly as declared, so the board must give no finding about that. */
-  private static void checkTheLateSortieAmongConflicts(OfficerBrowser desk, Language language) {
-    desk.click(row(desk, 0).locator("th a"))
-        .awaitText("#departure", language.text("board.overdue"));
-    desk.click(row(desk, 0).locator("[data-key=ready]"));
-    desk.awaitText("#departure", language.text("board.take-off-now"));
-    PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer")).isInViewport();
-    assertThat(desk.locateAll("#finding").count()).isZero();
+  private static void assertPanelShowsEachConflict(OfficerBrowser desk, Notice flight) {
+    select(desk, flight);
+    int count = outlookOf(flight).present().conflicts();
+    Locator panel = desk.locateAll("#selected");
+    assertThat(panel.boundingBox().height).isLessThanOrEqualTo(PANEL_HEIGHT_MAX_PX);
+    assertThat(panel.evaluate("it => it.scrollHeight > it.clientHeight + 1")).isEqualTo(false);
+    assertThat(panel.locator("path.declared").count()).isOne();
+    assertThat(panel.locator("path.met").all())
+        .hasSize(count)
+        .allMatch(each -> each.boundingBox().height >= OUTLINE_HEIGHT_MIN_PX);
+    assertThat(panel.locator(".findings .conflict-number:not(.unknown)").allTextContents())
+        .hasSize(count)
+        .isEqualTo(panel.locator(".flight-profile .conflict-number").allTextContents());
+    assertThat(panel.locator("map-figure").count()).isEqualTo(count > 2 ? 0 : 1);
+    assertThat(panel.locator("#time-0").getAttribute("data-count")).isEqualTo("" + count);
+    assertThat(panel.locator(".proposals [aria-current], #apply").count()).isZero();
+  }
+
+  private static void chooseWithTheKeyboard(OfficerBrowser desk, Notice flight) {
+    desk.locateAll("#level-0").focus();
+    desk.page().keyboard().press("Tab");
+    PlaywrightAssertions.assertThat(desk.locateAll("#time-0")).isFocused();
+    for (int seconds : List.of(300, 600, 900)) {
+      desk.page().keyboard().press("ArrowRight");
+      PlaywrightAssertions.assertThat(desk.locateAll("#time-" + seconds + "[aria-current]"))
+          .isFocused();
+    }
+    desk.page().keyboard().press("Shift+Tab");
+    desk.page().keyboard().press("ArrowRight");
+    desk.locateAll(".chosen-move[data-move$=':900']:not([data-move^='0:'])").waitFor();
+    PlaywrightAssertions.assertThat(desk.locateAll(".levels a[aria-current]")).isFocused();
+    assertThat(outlookOf(flight).version())
+        .as("a choice changes nothing")
+        .isEqualTo(flight.version());
+  }
+
+  private static void applyAProposalThatLeavesConflicts(OfficerBrowser desk, String code) {
+    Notice flight =
+        flightWith(it -> it.proposals().stream().anyMatch(each -> each.conflicts() > 0));
+    List<Prospect> proposals = outlookOf(flight).proposals();
+    assertThat(proposals).extracting(Prospect::conflicts).isSorted().hasSizeLessThan(4);
+    int remaining = proposals.getLast().conflicts();
+    select(desk, flight);
+
+    desk.click(desk.locateAll(".proposals a").last()).locateAll("#apply").waitFor();
+    PlaywrightAssertions.assertThat(desk.locateAll(".proposals a[aria-current]")).isFocused();
+    assertThat(desk.locateAll("#selected path.met").count()).isEqualTo(remaining);
+    desk.screenshot("board-proposal-" + code);
+    desk.click(desk.locateAll("#apply button")).awaitText("#told:not(.p2)", flight.label());
+
+    RealisticDay.await(() ->
+        outlookOf(flight).version() > flight.version() && outlookOf(flight).present().isComplete());
+    assertThat(outlookOf(flight).present().conflicts()).isEqualTo(remaining);
+    PlaywrightAssertions.assertThat(desk.locateAll("#selected path.met")).hasCount(remaining);
+  }
+
+  /** The sortie should have left six minutes ago, so the panel gives no finding about its plan. */
+  private static void takeALateSortie(OfficerBrowser desk, Language language, int latitude)
+      throws IOException {
+    String name = "LATE" + latitude;
+    String start = inMinutes(-6).toString();
+    Path sheet = folder.resolve(name + ".csv");
+    Files.writeString(
+        sheet,
+        """
+        call sign,category,date,start,route
+        %s,patrol,%s,%sZ,"%4$dN 7E [take off 1000 ft, 300 kt, rate 3000 ft/min] \
+        to %4$dN 9E [FL190, stay 20 min, 5 NM] to %4$dN 7E [land 1000 ft]"
+        """
+            .formatted(name, start.substring(0, 10), start.substring(11, 16), latitude));
+    Cli.runSuccessfully("notice import --declare --data", line.northData, sheet);
+    desk.navigateTo("/flights").click(row(desk, name).locator("th a"));
+    desk.awaitText("#departure", language.text("board.overdue"));
+    desk.click(row(desk, name).locator("[data-key=ready]"));
+    desk.awaitText("#departure", language.text("take-off.result.clear"));
+    PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer[data-flight=" + name + "]")).isInViewport();
+    assertThat(desk.locateAll("#outlook").count()).isZero();
     desk.screenshot("board-late-" + language.code());
+    desk.click(desk.locateAll("#departure button[value=NOW]"));
+    desk.awaitText(".board tr:has-text('" + name + "')", language.text("board.flying"));
+
+    desk.click(row(desk, name).locator("th a")).click(desk.locateAll("#change summary"));
+    desk.locateAll("#change [name=level]").first().fill("FL250");
+    desk.screenshot("board-change-" + language.code());
+    desk.click(desk.locateAll("#change [name=laterLegs]"));
+    PlaywrightAssertions.assertThat(desk.locateAll("#departure button[value=NOW]")).isInViewport();
+    desk.awaitText(".flight-profile", "FL250");
+    desk.screenshot("board-airborne-" + language.code());
   }
 
-  private static void resolveByTimeLevelAndProposal(OfficerBrowser desk, Language language) {
-    desk.click(row(desk, 2).locator("th a"));
-    desk.awaitText("#finding", language.text("board.finding.conflict"));
-    desk.click(desk.locateAll(".take-offs a[href*='seconds=1500#']"));
-    desk.screenshot("board-time-" + language.code());
-    apply(desk, 2);
-
-    desk.click(row(desk, 5).locator("th a"));
-    desk.click(desk.locateAll(".side-plot a[href*='feet=2000&']"));
-    desk.awaitText("#finding", "FL210").screenshot("board-level-" + language.code());
-    apply(desk, 5);
-
-    desk.click(row(desk, 8).locator("th a")).pressButton(language.text("board.search"));
-    desk.click(desk.locateAll(".proposals a")).screenshot("board-proposal-" + language.code());
-    desk.click(desk.locateAll("#selected form[method=get] button")).page().waitForURL("**#finding");
-    PlaywrightAssertions.assertThat(row(desk, 8)).isInViewport();
-    apply(desk, 8);
-  }
-
-  private static void chooseOnAPhoneWithoutScripts(Browser browser, TwoPartyLine line, String code)
-      throws Exception {
+  private static void chooseOnAPhoneWithoutScripts(Browser browser, String code) throws Exception {
+    Notice flight = flightWith(it -> !it.proposals().isEmpty());
     try (OfficerBrowser phone = OfficerBrowser.openWithoutScripts(browser, line.northData)) {
       phone.page().setViewportSize(390, 800);
-      phone.navigateTo("/flights").screenshot("board-phone-" + code);
-      phone.click(row(phone, 11).locator("th a"));
-      for (String seconds : List.of("600", "-600")) {
-        phone.locateAll("#selected select[name=seconds]").selectOption(seconds);
-        assertThat(phone.locateAll("#apply").isVisible())
-            .as("before the choice is shown")
-            .isFalse();
-        phone.click(phone.locateAll("#selected form[method=get] button"));
-        phone.locateAll("#apply").waitFor();
-      }
-      phone.screenshot("board-phone-chosen-" + code);
+      select(phone, flight);
+      phone.click(phone.locateAll("#time-600"));
+      PlaywrightAssertions.assertThat(phone.locateAll("#time-600[aria-current]")).isFocused();
+      phone.click(phone.locateAll(".proposals a")).locateAll("#apply").waitFor();
+      phone.screenshot("board-phone-" + code);
       PlaywrightAssertions.assertThat(phone.locateAll("#apply button")).isInViewport();
-      phone.page().keyboard().press("Tab");
-      PlaywrightAssertions.assertThat(phone.locateAll("#apply button")).isFocused();
-      phone.click(phone.locateAll("#apply button")).awaitText("#told:not(.p2)", "HAWK11");
+      phone.click(phone.locateAll("#apply button")).awaitText("#told:not(.p2)", flight.label());
     }
   }
 }

@@ -31,7 +31,7 @@
     @endif
   </div>
 @endif
-@if(outlook.levels().size() > 1)@template.board.strip(page, selected, ChoiceStrip.partsOf(outlook.levels()), false)@endif
+@if(outlook.levels().size() > 1)@template.board.strip(page, selected, ChoiceStrip.partsOf(outlook.levels(), move), false)@endif
 @if(!selected.hasStarted())@template.board.strip(page, selected, selected.timeParts(), true)@endif
 @if(selected.hasChoice() || !outlook.cautions().isEmpty())
   <div class="chosen-move" id="chosen" data-move="${selected.hasChoice() ? move.feet() + ":" + move.seconds() : null}">

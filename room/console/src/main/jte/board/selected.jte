@@ -1,7 +1,6 @@
 <%-- The panel of the selected flight. --%>
 @import hotline.api.query.TakeOffApi.TakeOffStage
 @import hotline.api.request.Right
-@import hotline.api.view.NoticeStatus
 @import hotline.console.board.SelectedFlight
 @import hotline.console.notice.FlightBoard
 @import hotline.console.notice.NoticePage
@@ -21,8 +20,8 @@
     @if(acts && NoticePage.canAmend(page, notice))
       <a href="/notices/${notice.entity()}/amend?answers=${NoticePage.openConflictMessageId(row.conflicts())}">${page.text("notice.amend")}</a>
     @endif
-    @if(acts && notice.state() == NoticeStatus.ACCEPTED)@template.notice.end(page, flight, "btn quiet")@endif
-    <a href="${board.urlFrom(board.own(), board.own().first())}">${page.text("board.close")}</a>
+    @template.board.steps(page, row)
+    <a href="${board.urlClosing()}">${page.text("board.close")}</a>
   </header>
   @for(var selected : SelectedFlight.of(board, row).stream().toList())
     !{var takeOff = selected.takeOff().orElse(null);}

@@ -2,6 +2,7 @@ package hotline.console.board;
 
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.Prospect;
+import hotline.api.view.FlightMoves.SuggestedMove;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,12 +33,16 @@ public final class ChoiceStrip {
 
   private ChoiceStrip() {}
 
-  public static List<Part> partsOf(List<Prospect> choices) {
+  /** Returns the parts. The chosen move forms a part of its own, so that it shows its number. */
+  public static List<Part> partsOf(List<Prospect> choices, SuggestedMove chosen) {
     List<Part> parts = new ArrayList<>();
     int most = choices.stream().mapToInt(Prospect::conflicts).reduce(SHADES_MAX, Math::max);
     int from = 0;
     for (int i = 1; i <= choices.size(); i++) {
-      if (i == choices.size() || !countOf(choices.get(i)).equals(countOf(choices.get(from)))) {
+      if (i == choices.size()
+          || choices.get(i).move().equals(chosen)
+          || choices.get(from).move().equals(chosen)
+          || !countOf(choices.get(i)).equals(countOf(choices.get(from)))) {
         parts.add(
             new Part(
                 choices.subList(from, i),

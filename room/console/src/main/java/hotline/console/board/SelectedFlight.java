@@ -106,7 +106,7 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
    * row, and any that the row does not show gets one of the following numbers.
    */
   public List<NumberedConflict> conflicts() {
-    List<String> ids = new ArrayList<>(List.<String>of());
+    List<String> ids = new ArrayList<>(row.conflictIds());
     List<Obstacle> obstacles = outlook.picture().obstacles();
     obstacles.stream().map(Obstacle::id).filter(id -> !ids.contains(id)).forEachOrdered(ids::add);
     return obstacles.stream()
@@ -307,7 +307,8 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
     return ChoiceStrip.partsOf(
         outlook.times().stream()
             .filter(each -> each.move().seconds() % STEP_SECONDS == 0 || each.move().equals(move()))
-            .toList());
+            .toList(),
+        move());
   }
 
   /** Returns whether the strip names a time. The planned and the chosen time take precedence. */

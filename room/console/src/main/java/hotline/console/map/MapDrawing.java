@@ -158,7 +158,9 @@ public final class MapDrawing {
       String style = met.kind() == ObstacleKind.KEEP_OUT ? "keep-out" : "selected";
       map.figure.addPlain(met.party(), style, Outlines.of(met.volumes()));
       map.figure.addMarker(
-          met.isArranged() ? "hollow-number" : "number",
+          met.isArranged()
+              ? "hollow-number"
+              : met.kind() == ObstacleKind.OWN_FLIGHT ? "own-number" : "number",
           each.getKey().toString(),
           met.latLngNanodegrees());
       map.drawPosition(met.latLngNanodegrees());

@@ -47,6 +47,10 @@ public final class FlightResponses {
           new FormResponse(
               FormResult.searched(Sentence.of("take-off.answered")),
               FlightBoard.originOf(page.request(), ready.entity()));
+      case NoticeRequest.ChangeInFlight change ->
+          new FormResponse(
+              FormResult.searched(Sentence.of("change.answered")),
+              FlightBoard.originOf(page.request(), change.entity()));
       case NoticeRequest.AcceptTakeOff accept ->
           new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
       case NoticeRequest.MakeExact exact ->

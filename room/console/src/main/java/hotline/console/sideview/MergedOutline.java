@@ -90,12 +90,12 @@ record MergedOutline(List<Box> columns) {
     return columns.stream().max(Comparator.comparingDouble(it -> it.right - it.left)).orElseThrow();
   }
 
-  /** Returns the SVG path, which has one closed figure for each uninterrupted period. */
+  /** Returns the SVG path, which has one closed figure for each period without a visible gap. */
   String path() {
     StringBuilder path = new StringBuilder();
     int from = 0;
     for (int i = 1; i <= columns.size(); i++) {
-      if (i == columns.size() || columns.get(i).left > columns.get(i - 1).right) {
+      if (i == columns.size() || columns.get(i).left > columns.get(i - 1).right + WIDTH_MIN) {
         path.append('M');
         List<Box> period = columns.subList(from, i);
         period.forEach(each -> path.append(edge(each.left, each.right, each.top)));

@@ -18,6 +18,7 @@ const TOKENS = /** @type {const} */ ([
   "p2-edge",
   "p2-on",
   "p2-text",
+  "p3",
   "pane",
   "text",
   "soft",

@@ -25,6 +25,7 @@ const LOST = new Path2D("M-4-4l8 8M4-4l-8 8");
 const DISC = new Path2D("M-10 0a10 10 0 1 0 20 0a10 10 0 1 0-20 0");
 const MARKERS = {
   number: DISC,
+  "own-number": DISC,
   "hollow-number": DISC,
   conflict: new Path2D("M0-12L11.5 8H-11.5z"),
   stop: new Path2D("M-4.5-11h9L11-4.5v9L4.5 11h-9L-11 4.5v-9z"),
@@ -165,8 +166,9 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
   }
   if (selected && symbol !== "stop")
     paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
-  const isFilled = selected || symbol === "message" || symbol === "number";
-  const fillStyle = symbol === "stop" ? ink().p1 : isFilled ? ink().p2 : ink().pane;
+  const isFilled = selected || symbol === "message" || symbol === "number" || symbol === "own-number";
+  const tone = symbol === "own-number" ? "p3" : "p2";
+  const fillStyle = symbol === "stop" ? ink().p1 : isFilled ? ink()[tone] : ink().pane;
   pen.save();
   pen.translate(x, y);
   Object.assign(pen, {
