@@ -179,7 +179,8 @@ class DayBoardBrowserTest {
     desk.awaitText("#departure", language.text("board.overdue"));
     desk.click(row(desk, name).locator("[data-key=ready]"));
     desk.awaitText("#departure", language.text("take-off.result.clear"));
-    PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer[data-flight=" + name + "]")).isInViewport();
+    PlaywrightAssertions.assertThat(desk.locateAll(".take-off-answer[data-flight=" + name + "]"))
+        .isInViewport();
     assertThat(desk.locateAll("#outlook").count()).isZero();
     desk.screenshot("board-late-" + language.code());
     desk.click(desk.locateAll("#departure button[value=NOW]"));
