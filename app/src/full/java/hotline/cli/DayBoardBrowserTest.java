@@ -11,6 +11,7 @@ import hotline.api.query.OutlookApi.FlightOutlook;
 import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews.Notice;
+import hotline.console.present.FlightText;
 import hotline.testkit.InBrowser;
 import hotline.text.Language;
 import hotline.text.Languages;
@@ -94,6 +95,9 @@ class DayBoardBrowserTest {
         desk.screenshot("board-crowded-" + code);
         Notice onMap = flightWith(it -> it.present().conflicts() == 2);
         assertPanelShowsEachConflict(desk, onMap);
+        assertThat(desk.locateAll("tr[aria-current] text.number").allTextContents())
+            .as("the numbers in the row, which joins those that collide")
+            .isIn(List.of("1", "2"), List.of("1–2"));
         desk.screenshot("board-day-" + code);
         chooseWithTheKeyboard(desk, onMap);
         applyAProposalThatLeavesConflicts(desk, code);
@@ -152,7 +156,8 @@ class DayBoardBrowserTest {
     PlaywrightAssertions.assertThat(desk.locateAll(".proposals a[aria-current]")).isFocused();
     assertThat(desk.locateAll("#selected path.met").count()).isEqualTo(remaining);
     desk.screenshot("board-proposal-" + code);
-    desk.click(desk.locateAll("#apply button")).awaitText("#told:not(.p2)", flight.label());
+    desk.click(desk.locateAll("#apply button"))
+        .awaitText("#told:not(.p2)", FlightText.nameOf(flight));
 
     RealisticDay.await(() ->
         outlookOf(flight).version() > flight.version() && outlookOf(flight).present().isComplete());
@@ -205,7 +210,9 @@ class DayBoardBrowserTest {
       phone.click(phone.locateAll(".proposals a")).locateAll("#apply").waitFor();
       phone.screenshot("board-phone-" + code);
       PlaywrightAssertions.assertThat(phone.locateAll("#apply button")).isInViewport();
-      phone.click(phone.locateAll("#apply button")).awaitText("#told:not(.p2)", flight.label());
+      phone
+          .click(phone.locateAll("#apply button"))
+          .awaitText("#told:not(.p2)", FlightText.nameOf(flight));
     }
   }
 }

@@ -9,6 +9,7 @@ import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
+import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.request.ArrangementRequest;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
@@ -213,6 +214,8 @@ class DayBoardTest {
     String ended = conflictWith(below, conflicts).messageId();
     String remaining = conflictWith(deep, conflicts).messageId();
 
+    assertThat(outlook(own, 0).proposals())
+        .containsExactly(new Prospect(new SuggestedMove(1_000, 0), 1, true));
     assertThat(select(own, 2_000, 0))
         .contains("</b> 1 conflict.", "name=\"partial\"", "name=\"answers\" value=\"" + ended);
     assertThat(north.submit(new NoticeRequest.Reschedule(own.entity(), 2_000L, 0L, null, 1)).code())

@@ -166,7 +166,8 @@ export function paintMarker(pen, { marker, pixel, box }, dimmed) {
   }
   if (selected && symbol !== "stop")
     paintHalo(pen, [x, y + (symbol === "conflict" ? 1 : 0)], 19, "p2");
-  const isFilled = selected || symbol === "message" || symbol === "number" || symbol === "own-number";
+  const isFilled =
+    selected || symbol === "message" || symbol === "number" || symbol === "own-number";
   const tone = symbol === "own-number" ? "p3" : "p2";
   const fillStyle = symbol === "stop" ? ink().p1 : isFilled ? ink()[tone] : ink().pane;
   pen.save();
