@@ -44,7 +44,7 @@ final class RealisticDay {
       throws IOException {
     Path sheet = folder.resolve(party + ".csv");
     try (InputStream in =
-        RealisticDay.class.getResourceAsStream("arranged/day-" + party + ".csv")) {
+        RealisticDay.class.getResourceAsStream("/hotline/demo/chapter/day-" + party + ".csv")) {
       String rows = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
       Files.writeString(
           sheet,

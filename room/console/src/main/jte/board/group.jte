@@ -14,7 +14,7 @@
       @if(group.end() < group.all().size())<a href="${board.urlOfNextPage(group)}" rel="next">${page.text("flights.following")}</a>@endif
       @if(offersFilter)<a href="${board.urlOfFilter()}">${page.text("flights.filter")}</a>@endif
     </th>
-    @template.board.axis(page, axis)
+    @template.lane.axis(page, axis)
     <th scope="col" class="state"><span class="hide">${page.text("board.column.state")}</span></th>
   </tr></thead>
   <tbody>@for(var row : group.rows())@template.board.row(page, board, row, axis)@endfor</tbody>

@@ -18,7 +18,7 @@
 !{var caption = remark.isEmpty() ? null : lane.place(remark).orElse(null);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : null}" aria-current="${row.isSelected() ? "true" : null}">
   <th scope="row"><a href="${notice.own() ? board.urlSelecting(notice.entity(), "") : page.noticeUrl(notice.entity())}">${Format.isolateWrappableValue(flight.name())}</a></th>
-  @template.board.route(page, flight)
+  @template.lane.route(page, flight)
   <td class="when">
     <span class="hide">
       ${flight.times()}
@@ -26,7 +26,7 @@
       @for(var met : row.meetings().stream().limit(3).toList()) · ${page.text("meeting.mark", Format.isolateValue(met.name()))}@endfor
       @if(row.conflicts().isEmpty() && page.hasUrgentProfile()) · ${page.text("flights.not-checked")}@endif
     </span>
-    @template.board.lane(lane, page.partyStyleCode(notice.party()), remark = caption)
+    @template.lane.lane(lane, page.partyStyleCode(notice.party()), remark = caption)
   </td>
   <td class="state">
     @if(notice.own() && !over && !row.hasLeft() && page.offers(Right.SPEAK) && page.api().urgentOnly().isEmpty())

@@ -34,8 +34,8 @@
                   ${Format.isolateWrappableValue(FlightText.nameOf(move.label(), move.reference()))}
                 </label>
               </th>
-              @if(each.row() != null)@template.board.route(page, each.row().flight())@else<td></td>@endif
-              <td class="when">@template.board.lane(each.after(section.axis()), colour, before = each.before().orElse(null))</td>
+              @if(each.row() != null)@template.lane.route(page, each.row().flight())@else<td></td>@endif
+              <td class="when">@template.lane.lane(each.after(section.axis()), colour, before = each.before().orElse(null))</td>
               <td class="more">
                 @if(move.applied())<b>${page.text("plan.move.applied")}:</b>@endif
                 <b>${page.localise(move.describe())}</b>

@@ -46,8 +46,8 @@
           !{String entity = row.notice().entity();}
           <tr>
             <th scope="row"><a href="/flights?select=flight:${entity}#flight-${entity}">${Format.isolateWrappableValue(row.flight().name())}</a></th>
-            @template.board.route(page, row.flight())
-            <td class="when">@template.board.lane(Lane.of(section.axis(), row), page.partyStyleCode(row.notice().party()))</td>
+            @template.lane.route(page, row.flight())
+            <td class="when">@template.lane.lane(Lane.of(section.axis(), row), page.partyStyleCode(row.notice().party()))</td>
             <td class="more">
               ${row.flight().times()}
               @for(var conflict : rows.remainingOf(row))

@@ -22,7 +22,7 @@
   @for(var mark : lane.marks())
     <svg x="${percent(mark.x())}" y="50%">
       @if(mark.label().isEmpty())
-        @template.board.mark(mark.kind())
+        @template.lane.mark(mark.kind())
       @else
         <rect class="${mark.kind().style()}" x="${-mark.widthPx() / 2.0 + 1}" y="-9.5" width="${mark.widthPx() - 2}" height="19" rx="${mark.kind() == Kind.KEEP_OUT ? 5 : 10}"/>
         <text class="number" y="4.5" text-anchor="middle">${mark.label()}</text>

@@ -14,7 +14,7 @@
   @endif
   @for(var kind : kinds)
     <span>
-      <svg class="key" viewBox="-8 -8 16 16" role="img" aria-label="${page.text("board.count")}">@template.board.mark(kind)</svg>
+      <svg class="key" viewBox="-8 -8 16 16" role="img" aria-label="${page.text("board.count")}">@template.lane.mark(kind)</svg>
       @if(kind == Kind.OTHER_PARTY && parties.size() == 1)
         ${page.text("board.count.with", obstacles.count(kind), Format.party(parties.getFirst()))}
       @else
