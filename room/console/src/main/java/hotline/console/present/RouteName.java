@@ -43,7 +43,7 @@ public final class RouteName {
     EnteredSortie sortie = route.sortie();
     List<Leg> legs = sortie == null ? List.of() : sortie.legs();
     return longestOf(legs, Kind.STAY)
-        .map(stay -> atOrNear("route.orbit", placeOf(page, latLng, stay.row())))
+        .map(stay -> orbitAt(placeOf(page, latLng, stay.row())))
         .orElseGet(() -> ofPoints(page, latLng, longestOf(legs, Kind.LANDING).map(Leg::row)));
   }
 
@@ -61,7 +61,7 @@ public final class RouteName {
     List<Long> centres = volumes.stream().flatMap(volume -> centreOf(volume).stream()).toList();
     return volumes.size() > 1
         ? ofPoints(page, centres, Optional.empty())
-        : atOrNear("route.area", placeOf(page, centres, 0));
+        : areaAt(placeOf(page, centres, 0));
   }
 
   /** Names an area by the middle of its corners, which are latitudes and longitudes. */
@@ -72,7 +72,7 @@ public final class RouteName {
                 .mapToObj(i -> FlightPlace.toPoint(outline.get(2 * i), outline.get(2 * i + 1)))
                 .reduce((sum, each) -> sum.add(each))
                 .orElseThrow());
-    return atOrNear("route.area", placeOf(page, toLatLng(centre), 0));
+    return areaAt(placeOf(page, toLatLng(centre), 0));
   }
 
   /** Returns the name of a point of a route, or empty if no named point or town is near. */
@@ -131,9 +131,15 @@ public final class RouteName {
         FlightPlace.nanodegrees(centre.latDegrees()), FlightPlace.nanodegrees(centre.lngDegrees()));
   }
 
-  private static Sentence atOrNear(String key, Optional<ShortName> place) {
+  private static Sentence orbitAt(Optional<ShortName> place) {
     return place
-        .map(name -> Sentence.of(key + (name.isNearby() ? ".near" : ".at"), name.text()))
-        .orElse(Sentence.of(key));
+        .map(it -> Sentence.of(it.isNearby() ? "route.orbit.near" : "route.orbit.at", it.text()))
+        .orElse(Sentence.of("route.orbit"));
+  }
+
+  private static Sentence areaAt(Optional<ShortName> place) {
+    return place
+        .map(it -> Sentence.of(it.isNearby() ? "route.area.near" : "route.area.at", it.text()))
+        .orElse(Sentence.of("route.area"));
   }
 }

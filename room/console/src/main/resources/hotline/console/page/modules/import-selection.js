@@ -131,7 +131,9 @@ onEachPage(() => {
     const { target } = event;
     if (!(target instanceof Element)) return;
     const link = target.closest("a[href^='#as-read-']")?.getAttribute("href");
-    const row = rows.find((each) => each.contains(target) || link === `#as-read-${each.dataset.row}`);
+    const row = rows.find(
+      (each) => each.contains(target) || link === `#as-read-${each.dataset.row}`,
+    );
     if (!row) return;
     if (link) event.preventDefault();
     if (!target.closest("input, button, label, summary")) row.querySelector("a")?.focus();
