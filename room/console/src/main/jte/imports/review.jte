@@ -60,7 +60,7 @@
     <p class="import-foot note">
       <span><span class="theirs">${AlarmShapes.renderShape("p2")}</span> ${page.localise(table.describeOthers())}</span>
       <span><span class="among">${AlarmShapes.renderShape("p3")}</span> ${page.text("review.among")}</span>
-      <span>${page.text("review.at-most")}</span>
+      <span><bdi dir="ltr">≤</bdi> ${page.text("review.at-most")}</span>
       <a href="#import-settings">${page.text("review.settings")}</a>
     </p>
   </section>
