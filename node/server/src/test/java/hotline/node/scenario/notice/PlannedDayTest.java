@@ -20,9 +20,11 @@ import hotline.node.keys.LineFolder;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.LongTest;
+import hotline.testkit.ProjectRoot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -51,6 +53,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @LongTest
 class PlannedDayTest {
+  private static final Path SHEETS =
+      ProjectRoot.resolve("evaluation/demo/src/main/resources/hotline/demo/chapter");
   private static final int ROUNDS = 3;
   private static final int LATE_MAX_MINUTES = 10;
 
@@ -98,7 +102,7 @@ class PlannedDayTest {
 
   /** Declares the rows of a sheet, whose 06:00 becomes the given time. */
   private void declare(LineApi party, String sheet, Instant first) throws IOException {
-    try (InputStream in = Objects.requireNonNull(getClass().getResourceAsStream(sheet))) {
+    try (InputStream in = Files.newInputStream(SHEETS.resolve(sheet))) {
       for (String row :
           new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().skip(1).toList()) {
         String[] cells = row.replace("\"", "").split(",", 5);
