@@ -226,10 +226,10 @@ class DemoBrowserTest {
   }
 
   @Test
-  void roomsShowTheClaimsOfEachOtherChapter() throws Exception {
-    try (DemoVisitor visitor = DemoVisitor.start("--only", "spoofing,call")) {
+  void roomsShowTheClaimsOfEachOtherChapterBesideTheDaysSorties() throws Exception {
+    try (DemoVisitor visitor = DemoVisitor.start("--only", "sorties,spoofing,call")) {
       Page page = visitor.openGuide();
-      assertThat(visitor.assertClaimsAfter("#start")).hasSize(9);
+      assertThat(visitor.assertClaimsAfter("#start")).hasSize(22);
       List<String> chapters = new ArrayList<>(page.locator("#chapters button").allInnerTexts());
       assertThat(chapters)
           .hasSize(17)

@@ -12,7 +12,6 @@ import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
 import hotline.demo.stage.RoomElements;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -64,14 +63,13 @@ final class ArrangementScene {
         demo.parties().stream()
             .map(side -> Objects.requireNonNull(find(demo, side, pair).arrangement()))
             .allMatch(each -> each.form() == ArrangementForm.LEVELS);
-    List<Conflict> others = ConflictsChapter.openConflicts(north);
-    demo.showWhile(
+    demo.show(
         Caption.of(
                 "The conflict is arranged, and stays in view.",
-                others.isEmpty() ? "" : "The officers arrange the rest in words.")
+                "The officers then arrange any others in words.")
             .showing(DemoNames.NORTH, RoomElements.boardSelecting(pair.north()))
-            .pointingAt(DemoNames.NORTH, RoomElements.ARRANGED_CONFLICTS, "arranged"),
-        () -> others.forEach(each -> arrangeInWords(demo, each)));
+            .pointingAt(DemoNames.NORTH, RoomElements.ARRANGED_CONFLICTS, "arranged"));
+    ConflictsChapter.openConflicts(north).forEach(each -> arrangeInWords(demo, each));
   }
 
   private static void arrangeInWords(DemoContext demo, Conflict conflict) {

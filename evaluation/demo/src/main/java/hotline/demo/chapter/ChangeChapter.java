@@ -107,7 +107,7 @@ public final class ChangeChapter implements Chapter {
         Caption.of(
                 "The climb of %s must wait.".formatted(CALLSIGN),
                 "The new level is free, but a flight of South is between the two levels.")
-            .showing(DemoNames.NORTH, board)
+            .selecting(DemoNames.NORTH, "flight:" + sortie)
             .pointingAt(DemoNames.NORTH, RoomElements.takeOffCard(sortie), "wait"));
     return wait;
   }

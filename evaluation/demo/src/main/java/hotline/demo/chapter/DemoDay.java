@@ -3,7 +3,6 @@ package hotline.demo.chapter;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
 import hotline.demo.stage.DemoContext;
-import hotline.demo.stage.DemoContext.NoticePair;
 import hotline.demo.stage.DemoException;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoParty;
@@ -41,30 +40,27 @@ final class DemoDay {
       "LSMD [take off 1470 ft, 280 kt, rate 1500 ft/min] to La Chaux-de-Fonds [FL140]"
           + " to LSGG [land 1411 ft]";
 
-  private DemoDay() {}
+  private final Instant start = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(LEAD_TIME);
 
-  /** Declares both sides' sorties, and returns the two that are locked. */
-  static NoticePair declare(DemoContext demo) {
-    Instant start = Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(LEAD_TIME);
-    var orbit =
-        Sorties.of(
-            LOCKED_CALLSIGN,
-            DemoNames.PATROL_CATEGORY,
-            start.plus(Duration.ofMinutes(15)),
-            ORBIT_LEGS);
-    var crossing =
-        Sorties.of(
-            "CARGO60",
-            DemoNames.TRANSIT_CATEGORY,
-            start.plus(Duration.ofMinutes(50)),
-            CROSSING_LEGS);
-    // The party that declares later must move.
-    String south = declareWithLocked(demo, demo.south(), start, crossing);
-    return new NoticePair(declareWithLocked(demo, demo.north(), start, orbit), south);
+  /** Declares North's sorties, and returns the one that is locked. */
+  String declareNorth(DemoContext demo) {
+    Instant takeOff = start.plus(Duration.ofMinutes(15));
+    return declare(
+        demo,
+        demo.north(),
+        Sorties.of(LOCKED_CALLSIGN, DemoNames.PATROL_CATEGORY, takeOff, ORBIT_LEGS));
   }
 
-  private static String declareWithLocked(
-      DemoContext demo, DemoParty side, Instant start, NoticeRequest.Declare locked) {
+  /** Declares South's sorties, and returns the one that is locked. */
+  String declareSouth(DemoContext demo) {
+    Instant takeOff = start.plus(Duration.ofMinutes(50));
+    return declare(
+        demo,
+        demo.south(),
+        Sorties.of("CARGO60", DemoNames.TRANSIT_CATEGORY, takeOff, CROSSING_LEGS));
+  }
+
+  private String declare(DemoContext demo, DemoParty side, NoticeRequest.Declare locked) {
     List<NoticeRequest.Declare> sorties = new ArrayList<>(readSheet(side.party(), start));
     sorties.add(locked);
     NoticesChapter.declareRequests(demo, Map.of(side, sorties));

@@ -33,7 +33,7 @@ public final class DistrustChapter implements Chapter {
         Caption.of(
                 "The STOP still sounds in South's room, after %s."
                     .formatted(stop.formatTimeToAlarm()),
-                "No side can switch it off.")
+                "A suspension never blocks urgent messages.")
             .showing(DemoNames.NORTH, "/messages/" + stop.id())
             .pointingAt(DemoNames.SOUTH, RoomElements.ALARM_BANNER, "STOP"));
     stop.pressAcknowledge();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * visitor.
  */
 public final class SortiesChapter implements Chapter {
-  /** A sortie that is among the first rows of the board, and meets several flights of South. */
-  private static final String EXAMPLE_CALLSIGN = "VIPER21";
+  /** A sortie that is among the first rows of the board, and conflicts with South. */
+  private static final String EXAMPLE_CALLSIGN = "HAWK11";
 
   private static final PlanRequest.Resolve FIRST_SEARCH = new PlanRequest.Resolve(false);
   private static final PlanRequest.Resolve SECOND_SEARCH = new PlanRequest.Resolve(true, true);
@@ -54,7 +54,7 @@ public final class SortiesChapter implements Chapter {
                 "Each side moves only its own flights.")
             .showing(DemoNames.NORTH, RoomElements.BOARD_PATH)
             .showing(DemoNames.SOUTH, RoomElements.BOARD_PATH)
-            .pointingAt(DemoNames.SOUTH, RoomElements.BOARD, ""),
+            .pointingAt(DemoNames.SOUTH, RoomElements.FILLED_BOARD, ""),
         () -> {
           DemoParty south = demo.south();
           PlanViews.Plan second = Planners.computePlan(demo, south, SECOND_SEARCH);
@@ -77,22 +77,24 @@ public final class SortiesChapter implements Chapter {
   }
 
   private void showDay(DemoContext demo) {
+    DemoDay day = new DemoDay();
+    String orbit = day.declareNorth(demo);
     demo.showWhile(
         Caption.of(
                 "Meanwhile, each side declares its day.",
-                "It has fighters, tankers, transports, helicopters and a drone.")
+                "Each has fighters, a tanker, transports, helicopters and a drone.")
             .showing(DemoNames.NORTH, RoomElements.BOARD_PATH)
             .showing(DemoNames.SOUTH, RoomElements.BOARD_PATH)
-            .pointingAt(DemoNames.NORTH, RoomElements.BOARD, ""),
+            .pointingAt(DemoNames.NORTH, RoomElements.FILLED_BOARD, ""),
         () -> {
-          lockedPair = DemoDay.declare(demo);
+          lockedPair = new NoticePair(orbit, day.declareSouth(demo));
           declaredConflicts = awaitConflicts(demo);
         });
     String example = demo.north().awaitNoticeId(EXAMPLE_CALLSIGN);
     demo.showWhile(
         Caption.of(
                 "The two days have %d conflicts.".formatted(declaredConflicts.size()),
-                "The profile shows where %s meets flights of South.".formatted(EXAMPLE_CALLSIGN))
+                "The profile shows what %s meets, and when.".formatted(EXAMPLE_CALLSIGN))
             .showing(DemoNames.NORTH, RoomElements.boardSelecting(example))
             .pointingAt(DemoNames.NORTH, RoomElements.SELECTED_FLIGHT, EXAMPLE_CALLSIGN),
         () -> firstPlan = Planners.computePlan(demo, demo.north(), FIRST_SEARCH));

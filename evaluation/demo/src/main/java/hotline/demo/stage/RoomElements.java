@@ -9,7 +9,7 @@ public final class RoomElements {
   public static final String PLAN_PATH = "/plan";
   public static final String TERMS_PATH = "/terms";
 
-  public static final String BOARD = "#main .day-list";
+  public static final String FILLED_BOARD = "#main .day-list:has(.board tbody tr)";
 
   /** The panel of the board that shows the selected flight. */
   public static final String SELECTED_FLIGHT = "#selected";
