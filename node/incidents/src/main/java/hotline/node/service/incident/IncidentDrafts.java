@@ -13,8 +13,11 @@ import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.traffic.AlertHeights;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews;
+import hotline.line.arrangement.ArrangementLog;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
+import hotline.line.message.LineMessage;
+import hotline.line.message.MessageMeaning;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.message.StatementText;
@@ -54,6 +57,7 @@ final class IncidentDrafts {
   /** The number of statements to which the statement that opens an incident can refer. */
   private static final int REFERENCES_MAX = 16;
 
+  private static final int ARRANGEMENTS_MAX = 4;
   private static final int SEARCHED_MESSAGES_MAX = 1_000;
   private static final int LIVE_TRACKS_MAX = 10_000;
   private static final int FEET_PER_BAND_STEP = 100;
@@ -212,8 +216,9 @@ final class IncidentDrafts {
   }
 
   /**
-   * Returns the given statements, followed by the messages of the period that are not about another
-   * place: urgent ones first, and then those nearest to the event.
+   * Returns the given statements, followed by the arrangements that apply to the event, and by the
+   * messages of the period that are not about another place: urgent ones first, and then those
+   * nearest to the event.
    */
   List<StatementId> relatedMessages(
       Stream<String> subjects, Period period, Instant event, Optional<Position> place) {
@@ -230,11 +235,29 @@ final class IncidentDrafts {
                 Comparator.comparing((Message each) -> !each.kind().raisesAlarm())
                     .thenComparing(each -> Duration.between(event, each.signed()).abs()))
             .map(Message::id);
-    return Stream.concat(subjects, others)
+    return Stream.of(subjects, place.stream().flatMap(at -> arrangementsAt(at, event)), others)
+        .flatMap(each -> each)
         .distinct()
         .limit(REFERENCES_MAX)
         .flatMap(id -> StatementText.parseId(id).stream())
         .toList();
+  }
+
+  /** Returns the latest agreed proposals for a place and time, however long ago they were made. */
+  private Stream<String> arrangementsAt(Position place, Instant event) {
+    long eventUs = Micros.fromInstant(event);
+    return context.read(state -> List.copyOf(state.messages().retainedMessages())).stream()
+        .filter(each ->
+            each.mode() == context.config().mode()
+                && MessageMeaning.aboutArrangement(each.body()).orElse(null)
+                    instanceof MessageMeaning.ArrangementProposal(var arrangement, String party)
+                && new ArrangementLog.Proposal(each, arrangement, party).affirm().isPresent()
+                && arrangement.region().period().startUs() <= eventUs
+                && eventUs <= arrangement.region().period().endUs()
+                && arrangement.region().place().contains(place))
+        .sorted(Comparator.comparingLong(LineMessage::index).reversed())
+        .limit(ARRANGEMENTS_MAX)
+        .map(each -> each.id().toString());
   }
 
   private static String describe(TrafficViews.Alert alert, Instant raised) {
