@@ -11,7 +11,9 @@
 !{boolean acts = page.offers(Right.SPEAK);}
 @if(agreed != null)
   <p class="whole" data-key="${agreed.id() + agreed.state()}">
-    @if(conflict.arranged())
+    @if(conflict.breachesArrangement())
+      <b>${page.text("arrangement.breached", agreed.instruction())}</b>
+    @elseif(conflict.arranged())
       <b>${page.text("arrangement.not-clear")}</b> ${page.text("arrangement.alerts")}
     @elseif(agreed.endedBy() != null)
       <b>${page.text("arrangement.ended-by", Format.party(agreed.endedBy()))}</b> ${page.text("arrangement.tell-end")}

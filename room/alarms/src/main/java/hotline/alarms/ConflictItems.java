@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Creates the to-do items for conflicts between declared flights. There can be hundreds, so only
@@ -50,7 +51,7 @@ final class ConflictItems {
     Map<String, Instant> takeOffs =
         conflicts.isEmpty() ? Map.of() : context.api().flightAttention().nextTakeOffs();
     for (Conflict each : conflicts) {
-      if (each.overlapEnd().isAfter(context.now())) {
+      if (isListed(each, context.now())) {
         Sentence title =
             titlesByFlight.computeIfAbsent(each.ownEntity(), _ -> title(context, each));
         items.add(
@@ -62,9 +63,19 @@ final class ConflictItems {
   }
 
   /**
-   * Returns the reminder to tell a pilot, which is a card once the flight is about to leave. It
-   * sounds for an airborne flight in the room that proposed, which cannot know when the other
-   * agrees.
+   * Returns whether a conflict is listed. An arrangement is also made for aircraft that are late,
+   * so it and its news stay until its own period ends. No proposal can be agreed after that.
+   */
+  private static boolean isListed(Conflict conflict, Instant now) {
+    return conflict.overlapEnd().isAfter(now)
+        || ((conflict.arranged() || arrangementNews(conflict).isPresent())
+            && Stream.of(conflict.arrangement(), conflict.proposal())
+                .anyMatch(each -> each != null && !each.region().end().isBefore(now)));
+  }
+
+  /**
+   * Returns the reminder to tell a pilot, which is a card once the flight is about to leave, and
+   * sounds once it is airborne.
    */
   private static Optional<TodoItem> reminderOf(RuleContext context, Conflict conflict) {
     Arrangement arrangement = conflict.arrangement();
@@ -74,14 +85,12 @@ final class ConflictItems {
     Optional<FlightViews.Notice> flight = ownFlight(context, conflict);
     String name = nameOf(flight, conflict);
     boolean canWait =
-        flight
-            .filter(each ->
-                each.state() == NoticeStatus.ACCEPTED
-                    && !TodoSection.isImminent(each.start(), context.now()))
-            .isPresent();
-    boolean sounds =
-        !arrangement.proposedBy().equals(conflict.otherParty())
-            && flight.filter(each -> each.state() == NoticeStatus.ACTIVATED).isPresent();
+        !arrangement.pilotOverdue()
+            && flight
+                .filter(each ->
+                    each.state() == NoticeStatus.ACCEPTED
+                        && !TodoSection.isImminent(each.start(), context.now()))
+                .isPresent();
     TodoItem reminder =
         TodoItem.of(
                 ItemKind.ARRANGEMENT_FOR_PILOT,
@@ -89,7 +98,8 @@ final class ConflictItems {
                 new PilotReminder(conflict.ownEntity(), name, arrangement),
                 Sentence.of("pilot.tell.name", new TitleNames.Identifier(name)))
             .inSection(canWait ? TodoSection.LATER : TodoSection.ACT_NOW);
-    return Optional.of(sounds ? reminder.withState(State.UNACCEPTED) : reminder);
+    return Optional.of(
+        arrangement.pilotOverdue() ? reminder.withState(State.UNACCEPTED) : reminder);
   }
 
   /** Returns whether the conflicts are being rebuilt, so that the absence of one proves nothing. */
@@ -105,7 +115,7 @@ final class ConflictItems {
   /** Returns whether this party, rather than the other one, has to take the next step. */
   static boolean isForThisParty(Conflict conflict) {
     if (conflict.awaitsOurAgreement() || conflict.arranged()) {
-      return conflict.awaitsOurAgreement();
+      return conflict.awaitsOurAgreement() || conflict.breachesArrangement();
     }
     return conflict.unresolvable()
         || conflict.offersMoveToThisParty()
@@ -148,7 +158,8 @@ final class ConflictItems {
 
   /**
    * Identifies what the officer has to learn about an arrangement: that one is proposed, that ours
-   * was declined, or that it no longer holds. The result becomes a part of the item's key.
+   * was declined, that it no longer holds, or that our aircraft breaks it. The result becomes a
+   * part of the item's key.
    */
   private static Optional<String> arrangementNews(Conflict conflict) {
     Arrangement proposal = conflict.proposal();
@@ -166,7 +177,10 @@ final class ConflictItems {
         (proposal != null && (isDeclined || conflict.awaitsOurAgreement())
                 ? "-" + proposal.id()
                 : "")
-            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "");
+            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "")
+            + (agreed != null && conflict.breachesArrangement()
+                ? "-" + agreed.breachedSince()
+                : "");
     return Optional.of(news).filter(each -> !each.isEmpty());
   }
 

@@ -62,6 +62,8 @@ final class SampleArrangements {
             words,
             words,
             null,
+            null,
+            false,
             null));
   }
 }

@@ -14,10 +14,12 @@ import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.Level;
 import hotline.line.message.Arrangement.Region;
 import hotline.line.terms.Terms;
+import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -97,11 +99,18 @@ public record ArrangementCheck(
         .findFirst();
   }
 
-  /** Returns levels that both flights can keep, if there are any. */
-  public Optional<Arrangement.Vertical> suggestLevels() {
-    for (Region region : area.candidateRegions()) {
-      for (long stepFeet : new long[] {1_000, 500, 100}) {
-        for (Flight upper : List.of(own, other)) {
+  /**
+   * Returns levels that both flights can keep, if there are any. If possible, the flight that is
+   * higher stays above, so that the aircraft need not pass through each other's levels.
+   *
+   * @param ownFeet the level at which this party's aircraft is seen
+   */
+  public Optional<Arrangement.Vertical> suggestLevels(OptionalLong ownFeet, long nowUs) {
+    boolean isOwnHigher =
+        ownFeet.orElseGet(() -> nextLevelFeet(own, nowUs)) >= nextLevelFeet(other, nowUs);
+    for (Flight upper : isOwnHigher ? List.of(own, other) : List.of(other, own)) {
+      for (Region region : area.candidateRegions()) {
+        for (long stepFeet : new long[] {1_000, 500, 100}) {
           Arrangement.Vertical levels = middleLevels(upper, region, stepFeet);
           if (levels.atOrBelow().feet() > 0 && findFault(region, levels).isEmpty()) {
             return Optional.of(levels);
@@ -110,6 +119,20 @@ public record ArrangementCheck(
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the middle of the band in which a flight is in the place, or will enter it. */
+  private long nextLevelFeet(Flight flight, long nowUs) {
+    return volumesIn(flight, area.largestRegion())
+        .map(ExactVolume::volume)
+        .filter(each -> each.times().endUs() > nowUs)
+        .min(Comparator.comparingLong(each -> each.times().startUs()))
+        .map(each -> {
+          HeightBand band = each.heights();
+          long middle = (band.floor() + band.ceiling()) / 2;
+          return band.datum().isInFeet() ? middle : toFeet(middle);
+        })
+        .orElse(0L);
   }
 
   private Arrangement.Vertical middleLevels(Flight upper, Region region, long stepFeet) {

@@ -59,27 +59,47 @@ public record Arrangement(NoticeRef proposer, NoticeRef addressee, Region region
   }
 
   /**
-   * Returns the last instant at which this arrangement can be agreed. Once a flight should have
-   * left the place, it is too late to tell its pilot.
+   * Returns whether it is too late to tell the pilots, because a flight should have left the place
+   * or the period is over.
+   */
+  public boolean isOverdueAt(long timeUs) {
+    return timeUs >= deadlineUs();
+  }
+
+  private long deadlineUs() {
+    long endUs = region.period().endUs();
+    return method instanceof Sequential times ? Math.min(endUs, times.leftByUs()) : endUs;
+  }
+
+  /**
+   * Returns the last instant at which this arrangement can be agreed. A proposal that was overdue
+   * from the start is an ordinary question, which stays open for the full lifetime.
    *
    * @param proposedUs when the proposal was signed
    */
   public long lapseTimeUs(long proposedUs) {
     long lapseUs = proposedUs + PROPOSAL_LIFETIME.toNanos() / 1_000;
-    return method instanceof Sequential times && times.leftByUs() > proposedUs
-        ? Math.min(lapseUs, times.leftByUs())
-        : lapseUs;
+    return isOverdueAt(proposedUs) ? lapseUs : Math.min(lapseUs, deadlineUs());
   }
 
   /**
-   * Returns whether this arrangement and another one leave a flight of both no level at some place
-   * and time.
+   * Returns whether this arrangement and another one leave a flight of both no level, or no time,
+   * at some place.
    */
   public boolean contradicts(Arrangement other, long datumMarginFeet) {
     return (keepsAboveLimitOf(other, datumMarginFeet)
-            || other.keepsAboveLimitOf(this, datumMarginFeet))
+            || other.keepsAboveLimitOf(this, datumMarginFeet)
+            || leavesBeforeEntryOf(other)
+            || other.leavesBeforeEntryOf(this))
         && region.period().overlaps(other.region.period())
         && region.place().intersects(other.region.place());
+  }
+
+  private boolean leavesBeforeEntryOf(Arrangement other) {
+    return method instanceof Sequential ours
+        && other.method instanceof Sequential theirs
+        && ours.first().equals(other.otherThan(theirs.first()))
+        && ours.leftByUs() <= theirs.notBeforeUs();
   }
 
   private boolean keepsAboveLimitOf(Arrangement other, long datumMarginFeet) {

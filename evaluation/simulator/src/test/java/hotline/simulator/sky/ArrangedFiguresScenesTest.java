@@ -3,8 +3,13 @@ package hotline.simulator.sky;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.ArrangementViews.ArrangementDraft;
+import hotline.api.view.ArrangementViews.ArrangementForm;
+import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.FlightViews;
+import hotline.api.view.MessageKind;
 import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,7 +44,20 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
     arrange(levels(requireNonNull(draft.ownLevel()), requireNonNull(draft.otherLevel())));
 
     assertThat(requireNonNull(conflict(scene.south).arrangement()).method().toString())
-        .contains("14000 ft AMSL", "FL100");
+        .contains("South stays at or above FL160", "12000 ft AMSL");
+  }
+
+  @Test
+  void sortiesThatClimbThroughThePlaceAreOfferedNoLevels() {
+    String legs =
+        "%s [take off 500 ft, 300 kt, rate 6000 ft/min] to %s [FL140-180, stay 60 min, 8 NM] to %s [land 500 ft]"
+            .formatted(place(0, 50), place(0, 10), place(0, 50));
+    var route =
+        new NoticeRequest.Route(List.of(legs), null, null, null, at(60).toString(), null, null);
+    declareBoth(
+        patrol(60), NoticeRequest.Declare.builder("transit").label("ORLAN1").route(route).build());
+
+    assertThat(draft().ownLevel()).isNull();
   }
 
   @Test
@@ -49,6 +67,62 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
     scene.playUntil(200);
 
     assertThat(scene.north.api().submit(times(60, 120)).done()).isFalse();
+  }
+
+  @Test
+  void timesThatHaveBothPassedAreRefusedWhileTheFirstFlightIsInThePlace() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).turns(3);
+    declareBoth(BLOCK, BLOCK);
+    activate(scene.north, hawk);
+    scene.playUntil(200);
+
+    assertThat(scene.north.api().submit(times(60, 120)).done()).isFalse();
+  }
+
+  @Test
+  void typedProposalWithPastTimesCannotBeAgreedWhileBothAreInThePlace() {
+    launchBoth();
+    var original =
+        scene.north.api().messages().message(propose(levels("FL160", "FL150"))).orElseThrow();
+    scene.playUntil(200);
+    String text =
+        requireNonNull(original.text())
+            .replace("stays at or above FL160", "has left by " + at(60))
+            .replace("at or below FL150", "does not enter before " + at(120));
+    scene.north.submits(
+        new MessageRequest.Send(
+            MessageKind.QUERY,
+            List.of("south"),
+            text,
+            "en",
+            FlightViews.toTypedPosition(requireNonNull(original.place())),
+            null,
+            null,
+            List.of(hawk, orlan),
+            null));
+    play(3);
+
+    assertThat(requireNonNull(conflict(scene.south).proposal()))
+        .matches(each -> each.form() == ArrangementForm.TIMES)
+        .matches(each -> each.state() == ArrangementState.UNFIT, "unfit");
+  }
+
+  @Test
+  void timesThatContradictAnotherArrangementOfTheFlightAreRefused() {
+    declareBoth(BLOCK.from(60), BLOCK.from(60));
+    arrange(times(600, 660));
+    orlan = declare(scene.south, block("ORLAN2", BLOCK.from(60)));
+
+    assertThat(scene.north.api().submit(times(1_500, 1_440)).done()).isFalse();
+  }
+
+  @Test
+  void wordsWithAWingmansCallSignAreRefused() {
+    declareBoth(
+        block("HAWK1", BLOCK).toBuilder().members(List.of("HAWK2")).build(),
+        block("ORLAN1", BLOCK));
+
+    assertThat(scene.north.api().submit(words("HAWK2 stays west.")).done()).isFalse();
   }
 
   private NoticeRequest.Declare amsl(String label, int floorFt, int ceilingFt) {

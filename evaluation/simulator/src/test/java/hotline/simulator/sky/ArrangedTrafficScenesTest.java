@@ -1,10 +1,13 @@
 package hotline.simulator.sky;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
+import hotline.api.request.IncidentRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.view.ArrangementViews.ArrangementDraft;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.testkit.GateTest;
@@ -220,6 +223,85 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     scene.playUntil(180);
 
     scene.mustHaveSounded(30, 180, "^LATE_FLIGHT");
+  }
+
+  @Test
+  void ourAircraftAtTheLevelsThatWereGivenToAnUnseenFlightSounds() {
+    ours(16_000).at(60).heightTo(14_000);
+    launchBoth();
+    arrangeLevels();
+    scene.playUntil(240);
+
+    scene.assertSounds(60, 240, "").isNotEmpty();
+  }
+
+  @Test
+  void breachStaysInOurRoomAndEndsWhenTheAircraftIsBackAtItsLevel() {
+    var hawk1 = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 14_000).turns(3);
+    hawk1.at(160).heightTo(16_000, 2_000);
+    launchBoth();
+    arrangeLevels();
+    scene.playUntil(190);
+    assertThat(conflict(scene.north).breachesArrangement()).isTrue();
+    assertThat(conflict(scene.south).breachesArrangement()).isFalse();
+    scene.playUntil(240);
+
+    // The officers agreed shortly before second 0, and the pilot has two minutes from then.
+    scene.mustNotHaveSounded(10, 100, "");
+    scene.mustHaveSounded(100, 160, "^CONFLICT ");
+    assertThat(conflict(scene.north).breachesArrangement()).isFalse();
+    assertArranged(true);
+  }
+
+  @Test
+  void aircraftThatClimbsSlowlyToItsAgreedLevelDoesNotSound() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 12_000).turns(3).heightTo(16_000, 1_000);
+    launchBoth();
+    arrangeLevels();
+    scene.playUntil(270);
+
+    scene.mustNotHaveSounded(10, 270, "");
+  }
+
+  @Test
+  void ourAircraftThatStaysBeyondItsTimeSoundsWhenAnUnseenFlightEnters() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).turns(3);
+    declareBoth(BLOCK, BLOCK.from(60));
+    activate(scene.north, hawk);
+    arrange(times(120, 180));
+    scene.playUntil(180);
+    activate(scene.south, orlan);
+    scene.playUntil(300);
+
+    scene.assertSounds(100, 300, "").isNotEmpty();
+  }
+
+  @Test
+  void incidentFromAnAlertRefersToAnArrangementOfHalfAnHourBefore() {
+    var _ = scene.reaching("HAWK1", 0, 0, 1_900, each -> each.flies(0, 50, 15_000));
+    var _ = scene.reaching("ORLAN1", 0, 0, 1_900, each -> each.flies(180, 50, 15_000));
+    launchBoth();
+    String id = arrangeLevels();
+    scene.playUntil(1_890);
+    long alert = scene.north.api().alerts().alerts(false).getFirst().number();
+
+    scene.north.submits(new IncidentRequest.OpenFrom(alert, null));
+    play(5);
+
+    var incidents = scene.north.api().incidents();
+    String reference = incidents.allIncidents().getFirst().reference();
+    assertThat(incidents.incident(reference).orElseThrow().refers()).contains(id);
+  }
+
+  @Test
+  void formDoesNotSendTrackedAircraftThroughEachOthersLevels() {
+    var _ = ours(12_000);
+    var _ = theirs(18_000);
+    launchBoth();
+    scene.playUntil(20);
+    ArrangementDraft draft = draft();
+
+    assertThat(requireNonNull(draft.ownLevel())).isLessThan(requireNonNull(draft.otherLevel()));
   }
 
   private SceneAircraft ours(int feet) {

@@ -31,6 +31,8 @@ import hotline.node.service.status.StatusHistoryViews;
 import hotline.node.service.status.StatusService;
 import hotline.node.service.terms.RulesService;
 import hotline.node.service.terms.TermsService;
+import hotline.safetynet.picture.TrafficPicture;
+import java.util.function.Supplier;
 
 /** The services that read the record, either in its current state or as of a past instant. */
 final class RecordServices {
@@ -62,7 +64,8 @@ final class RecordServices {
       DetailExchange detailExchange,
       PrivateStore store,
       ConflictTracker conflictTracker,
-      PastStates pastStates) {
+      PastStates pastStates,
+      Supplier<TrafficPicture> traffic) {
     flightHistory = new FlightHistory(context.record());
     notices = new NoticeService(context, detailExchange, store, conflictTracker, flightHistory);
     permissions = new PermissionService(context);
@@ -94,7 +97,7 @@ final class RecordServices {
             sealedFiles);
     messageViews =
         new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
-    conflicts = new ConflictViews(context, store, conflictTracker, messageViews);
+    conflicts = new ConflictViews(context, store, conflictTracker, messageViews, traffic);
     disclosures = new DisclosureService(store, notices, context.clock());
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());

@@ -92,6 +92,7 @@ import hotline.node.service.traffic.TrafficRecorder;
 import hotline.node.watch.conformance.FlightPublisher;
 import hotline.node.watch.encounter.EncounterService;
 import hotline.node.watch.feed.LiveTraffic;
+import hotline.safetynet.picture.TrafficPicture;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -182,7 +183,8 @@ public final class RequestService implements Closeable {
             detailExchange,
             store,
             noticeFollowUp.conflictTracker(),
-            pastStates);
+            pastStates,
+            watch.live::picture);
     this.detailExchange = detailExchange;
     this.store = store;
     this.noticeFollowUp = noticeFollowUp;
@@ -508,7 +510,8 @@ public final class RequestService implements Closeable {
               detailExchange,
               store,
               pastConflictTracker,
-              pastStates);
+              pastStates,
+              () -> TrafficPicture.EMPTY);
       return new PastService(
           past, past.record(), past.urgent(), instant, pastServices, trafficRecorder);
     } catch (IOException e) {

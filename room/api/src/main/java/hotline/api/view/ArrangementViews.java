@@ -45,6 +45,10 @@ public final class ArrangementViews {
    * @param instruction this party's share of that, for its pilot
    * @param why why it is unfit, declined, unchecked or ended; otherwise null
    * @param endedBy the party whose officer has ended it; otherwise null
+   * @param pilotOverdue whether this party's aircraft is airborne, and its pilot should know of the
+   *     agreement by now
+   * @param breachedSince since when this party's aircraft is seen to break the agreed level or
+   *     time; otherwise null
    */
   public record Arrangement(
       String id,
@@ -56,7 +60,9 @@ public final class ArrangementViews {
       Sentence method,
       Sentence instruction,
       @Nullable Sentence why,
-      @Nullable String endedBy) {}
+      @Nullable String endedBy,
+      boolean pilotOverdue,
+      @Nullable Instant breachedSince) {}
 
   /**
    * The figures with which a proposal can be filled in. They come only from declared volumes, and

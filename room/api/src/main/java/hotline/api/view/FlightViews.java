@@ -204,6 +204,11 @@ public final class FlightViews {
       return arrangement != null && arrangement.state() == ArrangementState.AGREED;
     }
 
+    /** Returns whether this party's aircraft is seen to break an arrangement that is in effect. */
+    public boolean breachesArrangement() {
+      return arrangement != null && arrangement.breachedSince() != null;
+    }
+
     /** Returns whether the other party has proposed an arrangement that can be agreed now. */
     public boolean awaitsOurAgreement() {
       return proposal != null

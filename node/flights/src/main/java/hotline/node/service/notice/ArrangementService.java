@@ -15,12 +15,15 @@ import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ArrangementLog.Proposal;
 import hotline.line.base.EntityId;
 import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.Level;
 import hotline.line.message.ArrangementText;
 import hotline.line.message.MessageMeaning;
+import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker.PairState;
+import hotline.node.own.AircraftIdentifierStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends the messages with which officers propose, agree to, decline and end arrangements. */
@@ -88,10 +92,14 @@ public final class ArrangementService {
       return refusal(explainFault(check, method, pair.otherParty()));
     }
     var arrangement = new Arrangement(pair.own(), pair.other(), region, method);
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    if (arrangement.isOverdueAt(nowUs)) {
+      return refusal(Sentence.of("arrangement.refused.past"));
+    }
     if (arrangements.contradictsEarlierOne(pair, arrangement, Long.MAX_VALUE)) {
       return refusal(Sentence.of("arrangement.refused.contradicts"));
     }
-    long lapseUs = arrangement.lapseTimeUs(Micros.fromInstant(context.clock().instant()));
+    long lapseUs = arrangement.lapseTimeUs(nowUs);
     var message = ArrangementText.proposal(arrangement, pair.otherParty(), lapseUs);
     return MessageMeaning.aboutArrangement(message).isEmpty()
         ? refusal(Sentence.of("arrangement.refused.wording"))
@@ -139,7 +147,7 @@ public final class ArrangementService {
             ? new Arrangement.Sequential(own, oursUs, theirsUs)
             : new Arrangement.Sequential(other, theirsUs, oursUs);
       }
-      case WORDS -> new Arrangement.InWords(parseWords(request.words(), own));
+      case WORDS -> new Arrangement.InWords(parseWords(request.words()));
     };
   }
 
@@ -173,23 +181,41 @@ public final class ArrangementService {
     return TimeUnit.SECONDS.toMicros(time.getEpochSecond());
   }
 
-  private String parseWords(@Nullable String typed, EntityId own) {
+  private String parseWords(@Nullable String typed) {
     String words = required(typed).replaceAll("(?U)\\s+", " ");
     if (words.codePointCount(0, words.length()) > Arrangement.WORDS_LENGTH_MAX) {
       throw new BadInput("arrangement.refused.long", Arrangement.WORDS_LENGTH_MAX);
     }
     Optional<String> callSign =
-        store
-            .label(own)
-            .filter(label ->
-                label.length() > 2
-                    && Pattern.compile("(?iuU)\\b" + Pattern.quote(label) + "\\b")
+        ownCallSigns()
+            .filter(each ->
+                each.length() > 2
+                    && Pattern.compile("(?iuU)\\b" + Pattern.quote(each) + "\\b")
                         .matcher(words)
-                        .find());
+                        .find())
+            .findFirst();
     if (callSign.isPresent()) {
       throw new BadInput("arrangement.refused.call-sign", callSign.get());
     }
     return words;
+  }
+
+  /** Returns the call signs of all of this party's live flights, and those of their members. */
+  private Stream<String> ownCallSigns() {
+    AircraftIdentifierStore aircraft = store.aircraftIdentifiers();
+    return context
+        .read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> each.party().equals(context.party()))
+                .map(Notice::entity)
+                .toList())
+        .stream()
+        .flatMap(flight ->
+            Stream.of(
+                store.label(flight).stream(),
+                aircraft.findIdentifiers(flight).map(each -> each.callsign()).stream(),
+                aircraft.membersOf(flight).stream()))
+        .flatMap(each -> each);
   }
 
   private Reply decide(ArrangementRequest.Decide request) {
@@ -215,16 +241,17 @@ public final class ArrangementService {
   }
 
   private Reply end(PairState pair, Proposal proposal) {
-    return messages.sendAndReportDelivery(() ->
-        context
-            .statements()
-            .submitUrgent(
-                ArrangementText.end(
-                    Kind.WARNING,
-                    proposal.message().id(),
-                    Arrangement.EndReason.OFFICER,
-                    pair.otherParty(),
-                    List.of(pair.own(), pair.other()))));
+    return messages.sendAndReportDelivery(
+        () -> context.statements().submitUrgent(endByOfficer(pair, proposal)));
+  }
+
+  static MessageBody.Message endByOfficer(PairState pair, Proposal proposal) {
+    return ArrangementText.end(
+        Kind.WARNING,
+        proposal.message().id(),
+        Arrangement.EndReason.OFFICER,
+        pair.otherParty(),
+        List.of(pair.own(), pair.other()));
   }
 
   /** Replaces the sentence of a reply, unless the statement is refused or still queued. */

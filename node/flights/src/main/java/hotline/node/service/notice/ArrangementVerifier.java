@@ -1,6 +1,7 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.TimeInterval;
+import hotline.flight.FlightAirspace;
 import hotline.flight.GridBlocks;
 import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ConflictArea;
@@ -135,19 +136,58 @@ final class ArrangementVerifier {
   /**
    * Returns whether an arrangement would hold if this party's flight took off with these volumes.
    */
-  boolean holdsAfterRetiming(
+  boolean holdsAfterTakeOff(
       Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
       throws IOException {
-    TimeInterval span = GridBlocks.spanOf(retimed);
-    boolean isEarly = mustWait(arrangement, Math.max(nowUs(), span.startUs()));
-    var ours = new ArrangementCheck.Flight(own.entity(), retimed, span, isEarly);
+    return holdsWith(arrangement, plannedFlight(arrangement, own, retimed, true), other, terms);
+  }
+
+  /** Returns whether an arrangement would hold if this party's flight had other airspace. */
+  boolean outlasts(
+      Arrangement arrangement, Notice own, FlightAirspace next, Notice other, Terms terms)
+      throws IOException {
+    FlightAirspace present = store.ownAirspace(own.versionRef());
+    boolean isActive = own.state() != NoticeState.ACCEPTED;
+    return differOnlyInTime(present.flown().volumes(), next.flown().volumes())
+        && (next.declared().equals(present.declared())
+            || holdsWith(
+                arrangement,
+                plannedFlight(arrangement, own, List.copyOf(next.declared()), isActive),
+                other,
+                terms));
+  }
+
+  private boolean holdsWith(
+      Arrangement arrangement, ArrangementCheck.Flight ours, Notice other, Terms terms)
+      throws IOException {
     // The caller has found that the other flight keeps to the arrangement.
     ArrangementCheck.Flight theirs =
         toFlight(other, disclosedVolumes(other.versionRef()), Set.of());
-    return ConflictArea.of(retimed, theirs.volumes(), terms.minima())
+    return ConflictArea.of(ours.volumes(), theirs.volumes(), terms.minima())
         .map(area -> toCheck(ours, theirs, area, terms))
         .filter(check -> findBreak(arrangement, check).isEmpty())
         .isPresent();
+  }
+
+  /**
+   * Returns whether a private route can keep to an arrangement. The result must not leave this node
+   * without an officer's decision.
+   */
+  boolean fitsRoute(
+      Arrangement arrangement, Notice own, List<ExactVolume> route, Notice other, Terms terms)
+      throws IOException {
+    ArrangementCheck.Flight ours = plannedFlight(arrangement, own, route, true);
+    return checkOf(own, other, terms, Set.of())
+        .map(declared -> toCheck(ours, declared.other(), declared.area(), terms))
+        .flatMap(check -> check.findFault(arrangement.region(), arrangement.method()))
+        .isEmpty();
+  }
+
+  private ArrangementCheck.Flight plannedFlight(
+      Arrangement arrangement, Notice own, List<ExactVolume> volumes, boolean isActive) {
+    TimeInterval span = GridBlocks.spanOf(volumes);
+    boolean isEarly = isActive && mustWait(arrangement, Math.max(nowUs(), span.startUs()));
+    return toFlight(own.entity(), volumes, span, isEarly);
   }
 
   private ArrangementCheck toCheck(
@@ -165,12 +205,16 @@ final class ArrangementVerifier {
     for (long version = after.version(); version > before.version(); version--) {
       List<ExactVolume> later =
           store.ownAirspace(new NoticeRef(after.entity(), version)).flown().volumes();
-      if (earlier.size() != later.size()
-          || !ArrangementCheck.differOnlyInTime(byItem(earlier), byItem(later))) {
+      if (!differOnlyInTime(earlier, later)) {
         return false;
       }
     }
     return before.version() <= after.version();
+  }
+
+  private static boolean differOnlyInTime(List<ExactVolume> earlier, List<ExactVolume> later) {
+    return earlier.size() == later.size()
+        && ArrangementCheck.differOnlyInTime(byItem(earlier), byItem(later));
   }
 
   private static Map<Integer, ExactVolume> byItem(List<ExactVolume> volumes) {
@@ -207,10 +251,17 @@ final class ArrangementVerifier {
 
   private static ArrangementCheck.Flight toFlight(
       Notice notice, List<ExactVolume> volumes, Set<EntityId> airborne) {
-    return new ArrangementCheck.Flight(
+    return toFlight(
         notice.entity(),
         volumes,
         new TimeInterval(notice.startUs(), notice.endUs()),
         airborne.contains(notice.entity()));
+  }
+
+  /** A broad flight is activated when its blocks begin, which says nothing about its take-off. */
+  private static ArrangementCheck.Flight toFlight(
+      EntityId entity, List<ExactVolume> volumes, TimeInterval times, boolean isActive) {
+    return new ArrangementCheck.Flight(
+        entity, volumes, times, isActive && !GridBlocks.areBlocks(volumes));
   }
 }

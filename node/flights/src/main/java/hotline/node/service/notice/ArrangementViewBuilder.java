@@ -20,10 +20,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of arrangements, and of the figures with which one can be proposed. */
-record ArrangementViewBuilder(ViewContext context) {
+record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
 
   /** The time that two officers need to agree and to tell their pilots. */
   private static final Duration LEAD_TIME = Duration.ofMinutes(3);
@@ -33,6 +34,7 @@ record ArrangementViewBuilder(ViewContext context) {
     Arrangement arrangement = proposal.arrangement();
     ArrangementLog.Ending ending = status.ending();
     EntityId own = pair.own().entity();
+    boolean isAgreed = status.state() == ArrangementViews.ArrangementState.AGREED;
     return new ArrangementViews.Arrangement(
         proposal.message().id().toString(),
         status.state(),
@@ -49,7 +51,9 @@ record ArrangementViewBuilder(ViewContext context) {
             flight -> TitleNames.party(flight.equals(own) ? context.party() : pair.otherParty())),
         ArrangementWording.instruction(arrangement, own),
         explain(pair, status),
-        ending != null && ending.reason() == EndReason.OFFICER ? ending.party() : null);
+        ending != null && ending.reason() == EndReason.OFFICER ? ending.party() : null,
+        isAgreed && watch.isPilotOverdue(proposal, own),
+        isAgreed ? watch.findBreach(proposal, own).orElse(null) : null);
   }
 
   private static @Nullable Sentence explain(PairState pair, Arrangements.Status status) {
@@ -81,7 +85,13 @@ record ArrangementViewBuilder(ViewContext context) {
   }
 
   ArrangementDraft toDraft(ArrangementCheck check, boolean isBroad) {
-    Optional<Arrangement.Vertical> levels = check.suggestLevels();
+    // The figures are recorded, so they must not depend on where a broad flight really is.
+    OptionalLong seenFeet =
+        isBroad
+            ? OptionalLong.empty()
+            : watch.levelFeetOf(check.own().entity(), check.area().largestRegion().place());
+    Optional<Arrangement.Vertical> levels =
+        check.suggestLevels(seenFeet, Micros.fromInstant(context.view().instant()));
     Optional<Arrangement.Sequential> times =
         check.suggestTimes(Micros.fromInstant(context.view().instant().plus(LEAD_TIME)));
     EntityId own = check.own().entity();

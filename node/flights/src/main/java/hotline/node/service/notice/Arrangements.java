@@ -1,12 +1,17 @@
 package hotline.node.service.notice;
 
 import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.flight.FlightAirspace;
 import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ArrangementLog;
 import hotline.line.arrangement.ArrangementLog.Ending;
 import hotline.line.arrangement.ArrangementLog.OwnedFlight;
 import hotline.line.arrangement.ArrangementLog.Proposal;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
@@ -18,7 +23,8 @@ import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.own.PrivateStore;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.common.SigningContext;
+import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.time.Duration;
@@ -67,7 +73,7 @@ final class Arrangements {
     }
   }
 
-  private final ViewContext context;
+  private final SigningContext context;
   private final ConflictTracker conflictTracker;
   private final ArrangementVerifier verifier;
   private final Supplier<List<Ending>> unrecordedEndings;
@@ -75,7 +81,7 @@ final class Arrangements {
       Collections.synchronizedMap(BoundedMap.evictingOldest(COMPARISONS_MAX));
 
   Arrangements(
-      ViewContext context,
+      SigningContext context,
       PrivateStore store,
       ConflictTracker conflictTracker,
       Supplier<List<Ending>> unrecordedEndings) {
@@ -187,6 +193,9 @@ final class Arrangements {
     if (own == null || other == null || terms == null) {
       return Optional.empty();
     }
+    if (proposal.arrangement().isOverdueAt(proposal.message().saidUs())) {
+      return Optional.of(new Status(proposal, ifBroken, EndReason.DOES_NOT_FIT, null));
+    }
     if (isOffPlan(pair)) {
       return Optional.of(new Status(proposal, ifBroken, EndReason.OFF_PLAN, null));
     }
@@ -236,17 +245,43 @@ final class Arrangements {
         .orElse(Long.MAX_VALUE);
   }
 
-  /** Returns whether an arrangement would hold if this party's flight had other times. */
+  /** Returns whether an arrangement would hold if this party's flight took off with other times. */
   boolean wouldHold(PairState pair, Proposal proposal, List<ExactVolume> retimed) {
+    return passes(
+        pair,
+        (own, other, terms) ->
+            other.versionRef().equals(pair.other())
+                && verifier.holdsAfterTakeOff(proposal.arrangement(), own, retimed, other, terms));
+  }
+
+  /** Returns whether an arrangement would outlast a change of this party's flight. */
+  boolean outlasts(PairState pair, Proposal proposal, FlightAirspace next) {
+    return passes(
+        pair,
+        (own, other, terms) -> verifier.outlasts(proposal.arrangement(), own, next, other, terms));
+  }
+
+  /** Returns whether the private route of a broad flight can keep to an arrangement. */
+  boolean fitsRoute(PairState pair, Proposal proposal, FlightAirspace airspace) {
+    return !airspace.isBroad()
+        || passes(
+            pair,
+            (own, other, terms) ->
+                verifier.fitsRoute(
+                    proposal.arrangement(), own, airspace.flown().volumes(), other, terms));
+  }
+
+  private interface Test {
+    boolean passes(Notice own, Notice other, Terms terms) throws IOException;
+  }
+
+  /** Applies a test to the flights of a pair. It fails if they cannot be read. */
+  private boolean passes(PairState pair, Test test) {
     Notice own = findLive(pair.own());
     Notice other = findLive(pair.other());
     Terms terms = context.terms().orElse(null);
     try {
-      return own != null
-          && other != null
-          && terms != null
-          && other.versionRef().equals(pair.other())
-          && verifier.holdsAfterRetiming(proposal.arrangement(), own, retimed, other, terms);
+      return own != null && other != null && terms != null && test.passes(own, other, terms);
     } catch (IOException _) {
       return false;
     }
@@ -264,10 +299,24 @@ final class Arrangements {
 
   /** Returns whether either flight of a pair has been reported off its plan. */
   boolean isOffPlan(PairState pair) {
+    // The outbox is read before the record, so that a report cannot be missed in between.
+    if (context.view().pastInstant().isEmpty() && hasQueuedOffPlanReport(pair.own().entity())) {
+      return true;
+    }
     Notice own = findLive(pair.own());
     Notice other = findLive(pair.other());
     return (own != null && own.state().isDeviating())
         || (other != null && other.state().isDeviating());
+  }
+
+  private boolean hasQueuedOffPlanReport(EntityId flight) {
+    return context.outbox().waitingStatements().stream()
+        .anyMatch(each ->
+            each.header().kind() == Kind.NOTICE_STATE.code()
+                && Body.decode(Kind.NOTICE_STATE, each.content())
+                    instanceof Decoded.Value<Body>(NoticeBody.ChangeState report)
+                && report.entity().equals(flight)
+                && report.state().isDeviating());
   }
 
   private boolean isComparedAsRecorded(PairState pair, Notice own, Notice other) {

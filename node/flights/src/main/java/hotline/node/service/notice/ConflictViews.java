@@ -25,9 +25,10 @@ import hotline.node.message.PlaceText;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.MinimaText;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.ViewContext;
+import hotline.node.service.common.SigningContext;
 import hotline.node.service.message.MessageViews;
 import hotline.record.statement.StatementId;
+import hotline.safetynet.picture.TrafficPicture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +53,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
 
   private static final int DESCRIBED_PLACES_MAX = 2_000;
 
-  private final ViewContext context;
+  private final SigningContext context;
   private final ConflictTracker conflictTracker;
   private final MessageViews messageViews;
   private final PrivateStore store;
@@ -65,15 +67,17 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   private record PlaceKey(Position position, Optional<Long> termsNumber) {}
 
   public ConflictViews(
-      ViewContext context,
+      SigningContext context,
       PrivateStore store,
       ConflictTracker conflictTracker,
-      MessageViews messageViews) {
+      MessageViews messageViews,
+      Supplier<TrafficPicture> traffic) {
     this.context = context;
     this.conflictTracker = conflictTracker;
     this.messageViews = messageViews;
     this.store = store;
-    arrangementViews = new ArrangementViewBuilder(context);
+    arrangementViews =
+        new ArrangementViewBuilder(context, new ArrangementWatch(context, store, traffic));
     arrangements =
         new Arrangements(
             context, store, conflictTracker, messageViews::unrecordedArrangementEndings);
@@ -123,7 +127,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   }
 
   public ArrangedFlights arrangedFlights() {
-    return new ArrangedFlights(conflictTracker, arrangements, arrangementViews);
+    return new ArrangedFlights(context, conflictTracker, arrangements, arrangementViews);
   }
 
   List<PairState> openPairs() {

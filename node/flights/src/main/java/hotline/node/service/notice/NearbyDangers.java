@@ -41,8 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * Names what the node knows about the air near a flight, but cannot compare with its volumes. Every
- * answer about an imminent flight has these cautions, which change no result. This class sends
- * nothing, and is thread-safe.
+ * answer about an imminent flight has these cautions, which change no result. Every answer also
+ * says what becomes of the flight's arrangements. This class sends nothing, and is thread-safe.
  */
 public final class NearbyDangers {
   private static final long NEAR_MM = 20 * 1_852_000L;
@@ -63,10 +63,17 @@ public final class NearbyDangers {
     this.traffic = traffic;
   }
 
-  /**
-   * Returns the cautions for a flight, or none unless it is under way or starts within 15 minutes.
-   */
+  /** Returns the cautions for a flight with the airspace that it would have. */
   public List<Sentence> cautionsFor(FlownFlight flight, Terms terms) {
+    return Stream.concat(
+            traffic.arranged().cautionsFor(flight.id(), flight.airspace()).stream(),
+            describeVicinity(flight, terms).stream())
+        .filter(each -> !each.isEmpty())
+        .toList();
+  }
+
+  /** Returns nothing unless a flight is under way or starts within 15 minutes. */
+  private List<Sentence> describeVicinity(FlownFlight flight, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
     if (!FlightTimes.isImminent(flight.times().startUs(), nowUs)) {
       return List.of();
@@ -83,7 +90,6 @@ public final class NearbyDangers {
       cautions.add(describeFlightsOffPlan(flight, ahead, terms));
       cautions.addAll(describeSuspensions(nowUs));
     }
-    cautions.removeIf(Sentence::isEmpty);
     return cautions;
   }
 

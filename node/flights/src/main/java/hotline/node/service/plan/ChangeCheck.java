@@ -9,9 +9,11 @@ import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.Timing;
+import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
+import hotline.node.service.notice.ArrangedFlights.Binding;
 import hotline.node.service.notice.InFlightAmendments.Option;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
@@ -24,7 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the options of one change in flight. Only what the flight does not meet already, at about
- * the same time, is an obstacle. This class is not thread-safe.
+ * the same time, is an obstacle, and so is a flight whose arrangement the change ends. This class
+ * is not thread-safe.
  */
 final class ChangeCheck {
   /** How much earlier or later than before a conflict may be, and still be the same one. */
@@ -55,6 +58,22 @@ final class ChangeCheck {
     flight = MovableFlight.load(notice, node);
     this.blindSpots = blindSpots;
     terms = node.terms();
+  }
+
+  /** Returns the flight after an option, with the airspace that it would declare. */
+  FlownFlight declaredOn(Option option) {
+    return flownOn(option).with(option.airspace());
+  }
+
+  /** Returns the arrangements that an option ends. */
+  List<Binding> arrangementsEndedBy(Option option) {
+    return node.traffic().arranged().brokenBy(flight.ref().entity(), option.airspace());
+  }
+
+  List<Sentence> describeEndings(Option option) {
+    return arrangementsEndedBy(option).stream()
+        .map(node.traffic().arranged()::describeEnd)
+        .toList();
   }
 
   FlownFlight flownOn(Option option) {
@@ -89,15 +108,20 @@ final class ChangeCheck {
   /** Checks an option against the stored answers. */
   Result check(Option option) {
     FlownFlight route = flownOn(option);
-    FlownFlight declared = route.with(option.airspace());
+    FlownFlight declared = declaredOn(option);
     KnownTraffic traffic = node.traffic().around(declared, terms);
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
+    List<EntityId> unarranged =
+        arrangementsEndedBy(option).stream().map(Binding::otherFlight).toList();
     // A late aircraft does not really meet what it meets at its declared time.
     List<Contact> before =
         traffic
             .compare(
                 present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()))
             .contactsAfter(0)
+            .filter(it ->
+                it.finding().source().notice() == null
+                    || !unarranged.contains(it.finding().source().flight().entity()))
             .toList();
     KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
     Map<Boolean, List<Contact>> byNovelty =

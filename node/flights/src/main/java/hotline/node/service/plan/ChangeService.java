@@ -15,6 +15,8 @@ import hotline.node.base.Micros;
 import hotline.node.service.guidance.ChangePhrases;
 import hotline.node.service.notice.AmendmentTurns;
 import hotline.node.service.notice.AmendmentTurns.Turn;
+import hotline.node.service.notice.ArrangedFlights;
+import hotline.node.service.notice.ArrangedFlights.Binding;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.InFlightAmendments;
 import hotline.node.service.notice.InFlightAmendments.Option;
@@ -141,12 +143,15 @@ public final class ChangeService {
     Set<Sentence> cautions =
         new LinkedHashSet<>(
             List.of(node.traffic().name("plan.caution.remains", result.remaining().stream())));
-    cautions.addAll(node.dangers().cautionsFor(check.flownOn(now), terms));
+    cautions.addAll(check.describeEndings(now));
+    cautions.addAll(node.dangers().cautionsFor(check.declaredOn(now), terms));
     cautions.add(check.describeSeparation());
     List<TakeOffOption> options = new ArrayList<>();
     if (later != null) {
       Sentence words = Sentence.of("change.do.wait", TakeOffAnswers.minuteOf(later.atUs()));
       options.add(toView(TakeOffChoice.WAIT, later, words));
+      cautions.addAll(check.describeEndings(later));
+      cautions.addAll(node.dangers().cautionsFor(check.declaredOn(later), terms));
       cautions.addAll(cautionsFor(flight, later, check.check(later), words));
     }
     Sentence atOnce = Sentence.of(result.isFree() ? "change.do.now" : "change.do.anyway");
@@ -264,20 +269,47 @@ public final class ChangeService {
     boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
     if (!change.equals(requestOf(shown))
         || (option.amends() && !chosen.amends() && option.airspace().isBroad())
+        || !shown.cautions().containsAll(check.describeEndings(option))
         || (wasShownFree
             && !(check.enquireAndCheck(option).isFree()
                 && shown
                     .cautions()
-                    .containsAll(node.dangers().cautionsFor(check.flownOn(option), terms))))) {
+                    .containsAll(node.dangers().cautionsFor(check.declaredOn(option), terms))))) {
       var _ = answer(flight, change);
       return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
     }
     return turn.submit(() -> {
-      Reply reply = amendments.apply(flight, option, terms);
+      Reply reply = apply(flight, option, check.arrangementsEndedBy(option), terms);
       if (!AmendmentTurns.isRefusedAsStale(reply)) {
         list.removeAnswer(flight.versionRef());
       }
       return reply;
     });
+  }
+
+  /**
+   * Makes a change, and ends the arrangements that it breaks unless the record shows that. A broad
+   * flight's are ended first, because nothing else would reveal their end after a crash.
+   */
+  private Reply apply(Notice flight, Option option, List<Binding> broken, Terms terms) {
+    ArrangedFlights arranged = node.traffic().arranged();
+    boolean isHidden =
+        option.airspace().isBroad()
+            || DeclaredExtents.isRefusedBySuspension(
+                node.context(), flight, option.airspace().declared(), terms);
+    if (isHidden) {
+      for (Binding each : broken) {
+        Reply end = arranged.end(each);
+        if (!end.done()) {
+          return end;
+        }
+      }
+    }
+    Reply reply = amendments.apply(flight, option, terms);
+    if (!isHidden && reply.state() == Reply.State.QUEUED) {
+      // If this fails, the amendment still ends the arrangement once it is recorded.
+      broken.forEach(arranged::end);
+    }
+    return reply;
   }
 }

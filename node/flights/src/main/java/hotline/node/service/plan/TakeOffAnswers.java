@@ -19,6 +19,7 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.service.common.LevelWarnings;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.notice.ArrangedFlights;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.TakeOffAmendments;
@@ -44,6 +45,7 @@ final class TakeOffAnswers {
   private final NoticeService notices;
   private final PermissionApi permissions;
   private final TakeOffAmendments amendments;
+  private final ArrangedFlights arranged;
 
   /** Begins at the time of the start, so that a page from before a restart names no answer. */
   private final AtomicLong lastId;
@@ -54,7 +56,9 @@ final class TakeOffAnswers {
       ViewContext context,
       NoticeService notices,
       PermissionApi permissions,
-      TakeOffAmendments amendments) {
+      TakeOffAmendments amendments,
+      ArrangedFlights arranged) {
+    this.arranged = arranged;
     this.context = context;
     this.notices = notices;
     this.permissions = permissions;
@@ -92,7 +96,9 @@ final class TakeOffAnswers {
 
   TakeOffAnswer complete(TakeOffSurvey survey, TakeOffCheck check) {
     TakeOffCheck.Answer answer = check.answer();
-    boolean isArranged = survey.isArranged(check);
+    boolean isArranged =
+        survey.isArranged(check)
+            && arranged.brokenBy(survey.flight.entity(), survey.now.airspace()).isEmpty();
     if (isArranged) {
       // The arrangement needs no wait or other level, and the latter would end it.
       answer =
@@ -281,7 +287,8 @@ final class TakeOffAnswers {
   private List<Sentence> cautionsFor(
       TakeOffSurvey survey, TakeOffCheck check, Candidate candidate) {
     Option option = candidate.option();
-    List<Sentence> cautions = new ArrayList<>();
+    List<Sentence> cautions =
+        new ArrayList<>(arranged.cautionsFor(survey.flight.entity(), option.airspace()));
     if (!option.amends()) {
       return cautions;
     }

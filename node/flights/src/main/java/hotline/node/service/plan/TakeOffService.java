@@ -79,7 +79,8 @@ public final class TakeOffService implements Closeable {
     this.lineSummary = lineSummary;
     this.list = list;
     amendments = new TakeOffAmendments(context, node.store(), notices, planning, list);
-    answers = new TakeOffAnswers(context, notices, permissions, amendments);
+    answers =
+        new TakeOffAnswers(context, notices, permissions, amendments, node.traffic().arranged());
     pending = new PendingTakeOffs(node.threads(), context.statements());
   }
 
