@@ -156,6 +156,11 @@ class DayBoardBrowserTest {
     PlaywrightAssertions.assertThat(desk.locateAll(".proposals a[aria-current]")).isFocused();
     assertThat(desk.locateAll("#selected path.met").count()).isEqualTo(remaining);
     desk.screenshot("board-proposal-" + code);
+    desk.page().setViewportSize(1_053, 730);
+    PlaywrightAssertions.assertThat(desk.locateAll("#apply button")).isInViewport();
+    PlaywrightAssertions.assertThat(desk.locateAll("#take-offs")).isInViewport();
+    desk.screenshot("board-narrow-" + code);
+    desk.page().setViewportSize(1_366, 768);
     desk.click(desk.locateAll("#apply button"))
         .awaitText("#told:not(.p2)", FlightText.nameOf(flight));
 
@@ -191,6 +196,11 @@ class DayBoardBrowserTest {
     desk.click(desk.locateAll("#departure button[value=NOW]"));
     desk.awaitText(".board tr:has-text('" + name + "')", language.text("board.flying"));
 
+    // The take-off time is rounded, and a change is refused until it has passed.
+    RealisticDay.await(() ->
+        north.notices().notices(false).stream()
+            .filter(each -> name.equals(each.label()))
+            .allMatch(each -> outlookOf(each).takeOff().isBefore(Instant.now())));
     desk.click(row(desk, name).locator("th a")).click(desk.locateAll("#change summary"));
     desk.locateAll("#change [name=level]").first().fill("FL250");
     desk.screenshot("board-change-" + language.code());
@@ -204,6 +214,9 @@ class DayBoardBrowserTest {
     Notice flight = flightWith(it -> !it.proposals().isEmpty());
     try (OfficerBrowser phone = OfficerBrowser.openWithoutScripts(browser, line.northData)) {
       phone.page().setViewportSize(390, 800);
+      phone
+          .navigateTo("/phrases")
+          .click(phone.locateAll("main [name=language][value=" + code + "]"));
       select(phone, flight);
       phone.click(phone.locateAll("#time-600"));
       PlaywrightAssertions.assertThat(phone.locateAll("#time-600[aria-current]")).isFocused();

@@ -14,7 +14,7 @@
       <line class="axis" x1="0" x2="100%" y1="100%" y2="100%"/>
       <text x="-6" y="100%" dy="4" text-anchor="end">0</text>
       @for(var tick : profile.timeTicks())
-        <svg x="${tick.position()}" y="100%"><path class="axis" d="M0 0v4"/><text class="time" y="18" text-anchor="middle">${tick.label()}</text></svg>
+        <svg x="${tick.position()}" y="100%" class="tick"><path class="axis" d="M0 0v4"/><text class="time" y="18" text-anchor="middle">${tick.label()}</text></svg>
       @endfor
       <svg viewBox="0 0 100 100" preserveAspectRatio="none">
         @for(var shape : profile.shapes())<path class="${shape.style()}" d="${shape.path()}"/>@endfor

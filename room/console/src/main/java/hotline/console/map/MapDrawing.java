@@ -146,7 +146,8 @@ public final class MapDrawing {
   }
 
   /**
-   * Returns a map of one of this party's flights, and of what it meets, by the numbers of those.
+   * Returns a map of a route of this party, with a numbered marker for each thing that it meets. It
+   * has no static drawing.
    */
   public static MapDrawing ofObstacles(
       PageContext page,
@@ -163,11 +164,8 @@ public final class MapDrawing {
               : met.kind() == ObstacleKind.OWN_FLIGHT ? "own-number" : "number",
           each.getKey().toString(),
           met.latLngNanodegrees());
-      map.drawPosition(met.latLngNanodegrees());
-      map.drawLabelNearCorner("ht", met.latLngNanodegrees(), each.getKey().toString());
     }
     map.figure.addPlain(page.line().party(), "selected", Outlines.of(route));
-    map.drawFilledOutlines("vec drafted", Outlines.of(route));
     return map.withDescription(page.text("map.drawing", 1 + obstacles.size(), obstacles.size()));
   }
 
