@@ -21,16 +21,19 @@ import tools.jackson.databind.JsonNode;
  * <p>South's exact sortie TANKER stays in East's levels, where it intends to meet the broad sortie
  * RECEIVER. South has noted the take-off of the broad sortie GONE, and has exported an incident
  * whose track has the longitude before the latitude.
+ *
+ * <p>The sorties state their rate, so that every release computes the same volumes from their legs.
+ * {@link SortieWithOlderReleaseTest} covers the sorties that lose their legs after going back.
  */
 final class SortieLine {
   private static final String TANKER_LEGS =
-      "46 N 6.5 E [take off 1500 ft, 300 kt] to 46 N 9 E [FL200, stay 40 min, radius 10 NM]"
+      "46 N 6.5 E [take off 1500 ft, 300 kt, rate 1000 ft/min] to 46 N 9 E [FL200, stay 40 min, radius 10 NM]"
           + " to 46 N 6.5 E [land 1500 ft]";
   private static final String RECEIVER_LEGS =
-      "44.3 N 9 E [take off 1500 ft, 300 kt] to 46 N 9 E [FL200, stay 25 min, radius 10 NM]"
+      "44.3 N 9 E [take off 1500 ft, 300 kt, rate 1000 ft/min] to 46 N 9 E [FL200, stay 25 min, radius 10 NM]"
           + " to 44.3 N 9 E [land 1500 ft]";
   private static final String GONE_LEGS =
-      "40 N 4 E [take off 1500 ft, 300 kt] to 40 N 6 E [FL150, stay 55 min, radius 10 NM]"
+      "40 N 4 E [take off 1500 ft, 300 kt, rate 1000 ft/min] to 40 N 6 E [FL150, stay 55 min, radius 10 NM]"
           + " to 40 N 4 E [land 1500 ft]";
 
   private SortieLine() {}
