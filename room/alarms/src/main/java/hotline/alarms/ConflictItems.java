@@ -216,9 +216,12 @@ final class ConflictItems {
       }
     }
     for (List<TodoItem> sounding : soundingByFlight.values()) {
-      // The oldest leads, so that a pager is not called again when a further conflict joins it.
+      // Only the leading conflict is explained, and a pilot has to hear the news of an arrangement.
+      // Otherwise the oldest leads, so that a pager is not called again when another one joins it.
       sounding.sort(
-          Comparator.comparing(TodoItem::raised)
+          Comparator.comparing(
+                  (TodoItem item) -> arrangementNews(item.subjectAs(Conflict.class)).isEmpty())
+              .thenComparing(TodoItem::raised)
               .thenComparing(UrgencyOrder.MOST_URGENT_FIRST)
               .thenComparing(TodoItem::key));
       List<TodoItem> covered =

@@ -147,6 +147,19 @@ class ConflictDeadlineTest {
   }
 
   @Test
+  void endedArrangementLeadsTheCardOfAFlightWhoseOlderConflictStillSounds() {
+    var leaving = Map.of("A", minute(10));
+    var ended = sample(Arrangement.class, "state", ArrangementState.ENDED, "endedBy", null);
+    assertThat(read(leaving, conflict("A", 30))).allMatch(TodoItem::sounds);
+    now = minute(1);
+
+    assertThat(read(leaving, conflict("A", 30), with(conflict("A", 90), "arrangement", ended)))
+        .filteredOn(each -> each.section(now) == TodoSection.ACT_NOW)
+        .extracting(each -> each.subjectAs(Conflict.class).reference())
+        .containsExactly("A90");
+  }
+
+  @Test
   void cardsGoToTheFlightsWithTheLeastTimeLeft() {
     var leaving = Map.of("A", minute(14), "B", minute(3), "theirs200", minute(1));
 
