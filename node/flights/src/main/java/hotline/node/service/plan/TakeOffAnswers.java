@@ -147,7 +147,7 @@ final class TakeOffAnswers {
         if (waitsBehind && each.choice() == TakeOffChoice.WAIT) {
           cautions.add(Sentence.of("take-off.caution.behind", each.words()));
         } else if (!check.ownMeetingsOf(option).isEmpty()) {
-          cautions.addAll(survey.describeOwnMeetings(check, option));
+          cautions.add(survey.describeOwnMeetings(check, option));
           cautions.addAll(survey.describeNewPlaces(option));
         }
         cautions.addAll(cautionsFor(survey, check, each));

@@ -315,7 +315,9 @@ public final class TakeOffService implements Closeable {
       TakeOffAnswer shown, TakeOffOption chosen, TakeOffSurvey survey, TakeOffCheck check) {
     Optional<Departure.Option> option;
     Predicate<Departure.Option> wasAnnounced =
-        each -> shown.cautions().containsAll(survey.describeOwnMeetings(check, each));
+        each ->
+            check.ownMeetingsOf(each).isEmpty()
+                || shown.cautions().contains(survey.describeOwnMeetings(check, each));
     if (chosen.choice() == TakeOffChoice.WAIT) {
       long atUs = Micros.fromInstant(chosen.at());
       option =

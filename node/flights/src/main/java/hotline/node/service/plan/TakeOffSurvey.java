@@ -164,10 +164,14 @@ final class TakeOffSurvey {
   }
 
   /** Names the own flights that an option meets in a climb or descent. */
-  List<Sentence> describeOwnMeetings(TakeOffCheck check, Departure.Option option) {
-    return check.ownMeetingsOf(option).stream()
-        .map(each -> Sentence.of("take-off.caution.own", MoveCautions.nameOf(each.ref(), node)))
-        .toList();
+  Sentence describeOwnMeetings(TakeOffCheck check, Departure.Option option) {
+    List<Sentence> names =
+        check.ownMeetingsOf(option).stream()
+            .map(each -> MoveCautions.nameOf(each.ref(), node))
+            .sorted(Comparator.comparing(Sentence::toString))
+            .toList();
+    String key = names.size() == 1 ? "take-off.caution.own" : "take-off.caution.own.several";
+    return names.isEmpty() ? Sentence.EMPTY : Sentence.of(key, Sentence.join(", ", names));
   }
 
   /** Names each place at which an option newly meets an own flight. */
