@@ -2,7 +2,6 @@ package hotline.cli;
 
 import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -16,13 +15,11 @@ import hotline.testkit.InBrowser;
 import hotline.text.Language;
 import hotline.text.Languages;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,11 +29,8 @@ class ImportReviewBrowserTest {
   private static final int ROWS_ON_FIRST_SCREEN = 12;
 
   private static String day(String party) throws IOException {
-    try (InputStream in =
-        ImportReviewBrowserTest.class.getResourceAsStream("arranged/day-" + party + ".csv")) {
-      return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
-          .replace("2027-03-04", LocalDate.now(ZoneOffset.UTC).plusDays(2).toString());
-    }
+    return RealisticDay.sheet(party)
+        .replace("2027-03-04", LocalDate.now(ZoneOffset.UTC).plusDays(2).toString());
   }
 
   private static Locator row(OfficerBrowser desk, String callSign) {

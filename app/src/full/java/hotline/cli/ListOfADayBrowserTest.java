@@ -1,8 +1,5 @@
 package hotline.cli;
 
-import static hotline.cli.Cli.runSuccessfully;
-import static hotline.cli.Cli.singleArgument;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Playwright;
@@ -16,25 +13,18 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.testkit.Await;
 import hotline.testkit.InBrowser;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reads North's list on a day of 24 sorties for each party, shortly before its first take-off. */
 @InBrowser
 class ListOfADayBrowserTest {
-  private static final Instant FIRST_TAKE_OFF = Instant.parse("2027-03-04T06:00:00Z");
-  private static final Pattern START = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d),(\\d\\d:\\d\\d)Z");
-
   @Test
   void flightThatIsAboutToLeaveKeepsItsCardAndTheRestOfTheDayIsCounted(@TempDir Path folder)
       throws Exception {
@@ -43,12 +33,8 @@ class ListOfADayBrowserTest {
       LineApi north = line.startNode(line.northData).api();
       var _ = line.startNode(line.southData);
       line.agreeOnFirstTerms();
-      line.changeTerms(
-          "--zone",
-          singleArgument("area=Area=45.8 N 5.9 E;47.8 N 5.9 E;47.8 N 10.5 E;45.8 N 10.5 E"));
       Instant first = Instant.now().plusSeconds(600).truncatedTo(ChronoUnit.MINUTES);
-      importDay(line.southData, "south", first, folder);
-      importDay(line.northData, "north", first, folder);
+      RealisticDay.declare(line, folder, first);
       Await.atMost(Duration.ofMinutes(2))
           .pollingEvery(Duration.ofMillis(200))
           .until(() -> isCompared(north), () -> "North has compared all flights");
@@ -95,23 +81,5 @@ class ListOfADayBrowserTest {
         && conflicts.size() > 30
         && conflicts.stream()
             .allMatch(each -> each.certainty() == Certainty.EXACT && each.messageId() != null);
-  }
-
-  private static void importDay(Path data, String party, Instant first, Path folder)
-      throws IOException {
-    Duration shift = Duration.between(FIRST_TAKE_OFF, first);
-    Path sheet = folder.resolve(party + ".csv");
-    try (InputStream in =
-        ListOfADayBrowserTest.class.getResourceAsStream("arranged/day-" + party + ".csv")) {
-      Files.writeString(
-          sheet,
-          START
-              .matcher(new String(Objects.requireNonNull(in).readAllBytes(), UTF_8))
-              .replaceAll(each -> {
-                Instant start = Instant.parse(each.group(1) + "T" + each.group(2) + ":00Z");
-                return start.plus(shift).toString().replace('T', ',').replace(":00Z", "Z");
-              }));
-    }
-    runSuccessfully("notice import --map airports=accept --declare --data", data, sheet);
   }
 }

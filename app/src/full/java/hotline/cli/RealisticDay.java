@@ -40,20 +40,24 @@ final class RealisticDay {
     importSheet(line.northData, "north", folder, shift);
   }
 
+  /** Returns the rows of a party's sheet, whose flights are on 4 March 2027. */
+  static String sheet(String party) throws IOException {
+    try (InputStream in =
+        RealisticDay.class.getResourceAsStream("/hotline/demo/chapter/day-" + party + ".csv")) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
+    }
+  }
+
   private static void importSheet(Path data, String party, Path folder, Duration shift)
       throws IOException {
     Path sheet = folder.resolve(party + ".csv");
-    try (InputStream in =
-        RealisticDay.class.getResourceAsStream("/hotline/demo/chapter/day-" + party + ".csv")) {
-      String rows = new String(Objects.requireNonNull(in).readAllBytes(), UTF_8);
-      Files.writeString(
-          sheet,
-          TAKE_OFF
-              .matcher(rows)
-              .replaceAll(at ->
-                  DATE_AND_TIME.format(
-                      Instant.parse(at.group(1) + "T" + at.group(2) + ":00Z").plus(shift))));
-    }
+    Files.writeString(
+        sheet,
+        TAKE_OFF
+            .matcher(sheet(party))
+            .replaceAll(at ->
+                DATE_AND_TIME.format(
+                    Instant.parse(at.group(1) + "T" + at.group(2) + ":00Z").plus(shift))));
     runSuccessfully("notice import --map airports=accept --declare --data", data, sheet);
   }
 
