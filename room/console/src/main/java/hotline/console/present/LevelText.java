@@ -21,7 +21,7 @@ public final class LevelText {
 
   /**
    * Formats a band. Pressure altitudes are rounded outward to flight levels, so that the text
-   * contains the whole band. A floor below FL000, which the margins give to a take-off or a
+   * contains the whole band. A floor below FL000, which the buffers give to a take-off or a
    * landing, becomes {@code GND}.
    */
   public static String text(FlightViews.Band band) {

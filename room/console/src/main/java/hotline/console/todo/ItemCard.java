@@ -84,7 +84,7 @@ public final class ItemCard {
    * is shown in full, because the officer who asked may have to act on it.
    */
   public static boolean fitsOneLine(TodoItem item) {
-    return item.isInformation()
+    return (item.isInformation() || item.kind() == ItemKind.ARRANGEMENT_FOR_PILOT)
         && !item.sounds()
         && !(item.subject() instanceof Message message
             && message.answers().stream()

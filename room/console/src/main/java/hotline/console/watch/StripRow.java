@@ -23,6 +23,7 @@ import hotline.console.traffic.AfterThePass;
 import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -150,8 +151,14 @@ public record StripRow(
             .thenComparing(row -> row.strip.offer() == null)
             .thenComparing(row -> row.strip.state() == StripState.EXPECTED)
             .thenComparing(row -> row.strip.state())
+            .thenComparing(StripRow::expectedStart)
             .thenComparing(row -> row.strip.name()));
     return rows;
+  }
+
+  /** Returns the start of an expected aircraft's flight, and the same late time for all others. */
+  private Instant expectedStart() {
+    return strip.state() == StripState.EXPECTED && notice != null ? notice.start() : Instant.MAX;
   }
 
   /** An active flight whose aircraft is released gets a new strip, although nobody expects one. */
