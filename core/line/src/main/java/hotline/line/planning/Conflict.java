@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param minima the largest minima under which volumes conflict; null if an earlier release stored
  *     the conflict
  * @param marginsOnly whether the known paths keep the minima even if either aircraft is early or
- *     late by its buffer in time, so that only the margins around them overlap
+ *     late by its buffer in time, so that only the buffers around them overlap
  */
 public record Conflict(
     NoticeRef own,

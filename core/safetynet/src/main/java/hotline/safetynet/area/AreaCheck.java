@@ -21,7 +21,7 @@ public final class AreaCheck {
   /**
    * The outcome of one update.
    *
-   * @param offTheirPaths the flights in conflicts of margins whose aircraft have left their paths
+   * @param offTheirPaths the flights in conflicts of buffers whose aircraft have left their paths
    */
   public record Result(Set<EntityId> offTheirPaths, boolean isComplete) {}
 

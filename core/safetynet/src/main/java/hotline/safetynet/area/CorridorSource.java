@@ -9,7 +9,7 @@ public interface CorridorSource {
   DeclaredCorridor corridorOf(NoticeRef flight, boolean isOwn);
 
   /**
-   * Returns the flights in conflicts in which only the margins overlap, and whether each is ours.
+   * Returns the flights in conflicts in which only the buffers overlap, and whether each is ours.
    */
   Map<NoticeRef, Boolean> flightsInMarginConflicts();
 }

@@ -46,7 +46,7 @@ final class CorridorWatch {
   private final Map<EntityId, List<AircraftState>> aircraftByOwnFlight = new HashMap<>();
 
   /**
-   * Takes in the newest traffic, and returns the flights in conflicts of margins that are off their
+   * Takes in the newest traffic, and returns the flights in conflicts of buffers that are off their
    * paths.
    */
   Set<EntityId> update(

@@ -135,7 +135,7 @@ public enum ItemKind {
 
   /** A conflict that has to be decided soon, or about which the other room has written. */
   CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
-  /** Any other conflict, including an arranged one, and one in which only the margins overlap. */
+  /** Any other conflict, including an arranged one, and one in which only the buffers overlap. */
   DISTANT_CONFLICT(Conflict.class, PagingTopic.CONFLICT, DUE, MINOR, QUIET, CAUSE_GONE),
   /** The reminder to pass an arrangement to a pilot. */
   ARRANGEMENT_FOR_PILOT(

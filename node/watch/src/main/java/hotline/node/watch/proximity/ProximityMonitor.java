@@ -98,7 +98,7 @@ public final class ProximityMonitor implements Closeable {
     return strangers.descriptions();
   }
 
-  /** Returns the flights in a conflict of margins whose aircraft have left their paths. */
+  /** Returns the flights in a conflict of buffers whose aircraft have left their paths. */
   public Set<EntityId> flightsOffTheirPaths() {
     return flightsOffTheirPaths;
   }
