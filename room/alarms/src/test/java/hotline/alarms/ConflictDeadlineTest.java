@@ -149,7 +149,7 @@ class ConflictDeadlineTest {
   @Test
   void endedArrangementLeadsTheCardOfAFlightWhoseOlderConflictStillSounds() {
     var leaving = Map.of("A", minute(10));
-    var ended = sample(Arrangement.class, "state", ArrangementState.ENDED, "endedBy", null);
+    var ended = sample(Arrangement.class, "state", ArrangementState.ENDED, "endedBy", "south");
     assertThat(read(leaving, conflict("A", 30))).allMatch(TodoItem::sounds);
     now = minute(1);
 
