@@ -13,6 +13,7 @@
         <p>${page.text("plan.introduction")}</p>
       @else
         <p role="status" class="${plan.state() == PlanState.FAILED ? "lead warn" : "lead"}">${page.localise(rows.headline())}</p>
+        @for(var caution : rows.cautions())<p class="caution">${hotline.console.page.AlarmShapes.renderShape("p2")} ${page.localise(caution)}</p>@endfor
       @endif
       @if(plan != null && plan.state().inProgress())
         <progress value="${plan.done()}" max="${Math.max(1, plan.total())}" aria-labelledby="pt"></progress>

@@ -29,7 +29,7 @@
                 <label>
                   @if(open && !move.applied())
                     <input type="checkbox" name="${form.checkedFieldName("notices")}" value="${move.entity()}"
-                           checked="${!form.isRedisplayed() || sent.contains(move.entity())}">
+                           checked="${form.isRedisplayed() ? sent.contains(move.entity()) : !plan.leftOut().contains(move.entity())}">
                   @endif
                   ${Format.isolateWrappableValue(FlightText.nameOf(move.label(), move.reference()))}
                 </label>

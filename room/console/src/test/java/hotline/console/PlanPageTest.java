@@ -6,6 +6,7 @@ import hotline.airspace.Datum;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.view.FlightViews;
+import hotline.api.view.PlanViews;
 import hotline.api.view.PlanViews.PlanState;
 import hotline.text.Sentence;
 import java.util.List;
@@ -56,6 +57,34 @@ class PlanPageTest {
     assertThat(screen.fetchHtml("/plan").replaceAll("<[^>]*>", ""))
         .contains("FL210", "14:23–14:51Z")
         .doesNotContain("14:22–14:52Z");
+  }
+
+  @Test
+  void refusedPlanKeepsItsCautionsAndTheOfficersSelection() {
+    var ready = SamplePlans.readyPlan();
+    Sentence meeting = Sentence.of("plan.caution.meets", "HAWK 412", "HAWK 9", "Bern", Samples.NOW);
+    line.plan =
+        new PlanViews.Plan(
+            ready.id(),
+            ready.state(),
+            Sentence.of("plan.check.own-flight", "HAWK 412", "HAWK 413"),
+            ready.started(),
+            false,
+            0,
+            1,
+            ready.conflicts(),
+            ready.moves(),
+            ready.remaining(),
+            List.of(Sentence.of("plan.caution.stays"), meeting),
+            List.of(Samples.entityId(413)));
+
+    String html = screen.fetchHtml("/plan");
+
+    assertThat(html.replaceAll("<[^>]*>", ""))
+        .contains("no borders, threats or fuel", "then also meets your flight HAWK 9");
+    assertThat(html)
+        .containsPattern("value=\"" + Samples.entityId(412) + "\"\\s+checked")
+        .containsPattern("value=\"" + Samples.entityId(413) + "\"\\s*>");
   }
 
   @Test

@@ -35,13 +35,26 @@ final class SamplePlans {
                 "S-0290",
                 "south",
                 RemainingReason.LOCKED,
-                Sentence.displayNameOf("plan.why", RemainingReason.LOCKED))));
+                Sentence.displayNameOf("plan.why", RemainingReason.LOCKED))),
+        List.of(),
+        List.of());
   }
 
   /** Returns a plan without a result. */
   static Plan unfinishedPlan(PlanState state, Sentence summary) {
     return new Plan(
-        "P-0000002B", state, summary, Samples.NOW, false, 3, 8, 0, List.of(), List.of());
+        "P-0000002B",
+        state,
+        summary,
+        Samples.NOW,
+        false,
+        3,
+        8,
+        0,
+        List.of(),
+        List.of(),
+        List.of(),
+        List.of());
   }
 
   private static PlannedMove plannedMove(

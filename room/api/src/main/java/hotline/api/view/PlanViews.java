@@ -73,6 +73,9 @@ public final class PlanViews {
    * @param total the number of flights to process in the current stage
    * @param conflicts the number of conflicts that were open when the plan was made
    * @param remaining the conflicts that remain if all moves are applied
+   * @param cautions what the officer must know before applying the moves
+   * @param leftOut the ids of the flights whose moves were not chosen when the plan was last
+   *     applied
    */
   public record Plan(
       String id,
@@ -84,7 +87,9 @@ public final class PlanViews {
       int total,
       int conflicts,
       List<PlannedMove> moves,
-      List<RemainingConflict> remaining) {}
+      List<RemainingConflict> remaining,
+      List<Sentence> cautions,
+      List<String> leftOut) {}
 
   /**
    * A proposed change of level or time for one of this party's flights.

@@ -105,31 +105,28 @@ public final class PlanRows {
     this.obstacles = new FlightObstacles(page);
   }
 
-  /** Returns the summary, in which a count replaces the cautions that stand beside the moves. */
+  /** Returns the summary, without the cautions that the page shows by themselves. */
   public Sentence headline() {
-    List<Sentence> cautions = plan.moves().stream().flatMap(it -> cautionsOf(it).stream()).toList();
-    Sentence rest =
-        cautions.stream().reduce(plan.summary(), (whole, part) -> whole.replace(part, ""));
-    return cautions.isEmpty()
-        ? rest
-        : rest.followedBy(Sentence.of("plan.cautions", cautions.size()));
+    return plan.cautions().stream()
+        .reduce(plan.summary(), (whole, part) -> whole.replace(part, ""));
   }
 
-  /** Returns the cautions of the summary that a moved flight will meet another of this party. */
-  public List<Sentence> cautionsOf(PlannedMove move) {
-    String name = FlightText.nameOf(move.label(), move.reference());
-    return meetingsIn(plan.summary())
-        .filter(caution -> caution.values().getFirst().toString().equals(name))
+  /** Returns the cautions of the whole plan, and a count of those that stand beside the moves. */
+  public List<Sentence> cautions() {
+    List<Sentence> beside = plan.moves().stream().flatMap(it -> cautionsOf(it).stream()).toList();
+    return Stream.concat(
+            plan.cautions().stream().filter(each -> !beside.contains(each)),
+            Stream.of(Sentence.of("plan.cautions", beside.size())).filter(_ -> !beside.isEmpty()))
         .toList();
   }
 
-  private static Stream<Sentence> meetingsIn(Object part) {
-    if (!(part instanceof Sentence sentence)) {
-      return Stream.empty();
-    }
-    return sentence.key().equals("plan.caution.meets")
-        ? Stream.of(sentence)
-        : sentence.values().stream().flatMap(PlanRows::meetingsIn);
+  /** Returns the cautions that a moved flight will meet another of this party. */
+  public List<Sentence> cautionsOf(PlannedMove move) {
+    String name = FlightText.nameOf(move.label(), move.reference());
+    return plan.cautions().stream()
+        .filter(each -> each.key().equals("plan.caution.meets"))
+        .filter(each -> each.values().getFirst().toString().equals(name))
+        .toList();
   }
 
   public List<Section<MoveRow>> moves() {

@@ -222,7 +222,7 @@ final class PlanApplication implements PlanTask {
               .orElseThrow(() ->
                   new RefusedException(
                       RefusalCodes.VERSION_OUTDATED,
-                      Sentence.of("plan.check.outdated", move.view().reference())));
+                      Sentence.of("plan.check.outdated", survey.nameOfOwn(move.flight()))));
       survey.addFlight(MovableFlight.loadForPlan(notice, surveyFactory));
       displacements.put(move.flight(), move.by());
       if (move.stay() != null) {

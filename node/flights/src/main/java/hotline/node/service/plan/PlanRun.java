@@ -6,6 +6,7 @@ import hotline.line.base.NoticeRef;
 import hotline.node.service.plan.PlanTask.Progress;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -26,6 +27,9 @@ final class PlanRun {
 
   /** Whether the plan was restored after a restart, and has not been applied since. */
   volatile boolean isInterrupted;
+
+  /** The moves that the officer did not choose when the plan was last applied. */
+  private volatile List<String> leftOut = List.of();
 
   private final Supplier<ProposedPlan> proposal;
   private volatile Progress progress;
@@ -59,6 +63,15 @@ final class PlanRun {
 
   ProposedPlan proposal() {
     return proposal.get();
+  }
+
+  /** Notes which moves are about to be applied, so that the others are not offered as chosen. */
+  void choose(List<ProposedPlan.Move> chosen) {
+    leftOut =
+        proposal().moves().stream()
+            .filter(each -> !chosen.contains(each) && !movedFlights.contains(each.flight()))
+            .map(each -> each.view().entity())
+            .toList();
   }
 
   Progress progress() {
@@ -108,6 +121,8 @@ final class PlanRun {
             .map(each ->
                 movedFlights.contains(each.flight()) ? each.view().asApplied() : each.view())
             .toList(),
-        proposed.remaining().stream().map(ProposedPlan.UnresolvedConflict::view).toList());
+        proposed.remaining().stream().map(ProposedPlan.UnresolvedConflict::view).toList(),
+        proposed.cautions(),
+        leftOut);
   }
 }

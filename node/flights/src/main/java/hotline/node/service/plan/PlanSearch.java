@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Calls to {@link #step} must not run concurrently.
  */
 final class PlanSearch implements PlanTask {
-  private static final int CAUTIONS_MAX = 50;
+  private static final int SUMMARY_CAUTIONS_MAX = 50;
 
   private final TrafficSurvey.Factory surveyFactory;
   private final Function<NoticeRef, Optional<EnteredFlight>> enteredFlights;
@@ -202,17 +202,18 @@ final class PlanSearch implements PlanTask {
         stays == null
             ? new StayMoves.Result(resolution, Map.of())
             : stays.improve(problem, resolution);
-    proposal =
+    ProposedPlan found =
         ProposedPlan.of(
             result, survey, openConflicts, surveyFailureByFlight, surveyFactory, enteredFlights);
-    Sentence summary =
+    List<Sentence> cautions = new ArrayList<>(describeOpposedLevels(found, problem));
+    cautions.addAll(
         MoveCautions.of(
-                result.resolution().displacements(), result.choices(), survey, surveyFactory)
-            .stream()
-            .limit(CAUTIONS_MAX)
-            .reduce(
-                surveyFactory.context().withProfileNote(summaryWithCaution(problem)),
-                Sentence::followedBy);
+            result.resolution().displacements(), result.choices(), survey, surveyFactory));
+    proposal = found.withCautions(cautions);
+    Sentence summary =
+        cautions.stream()
+            .limit(SUMMARY_CAUTIONS_MAX)
+            .reduce(surveyFactory.context().withProfileNote(found.summary()), Sentence::followedBy);
     return new Progress(
         PlanState.READY,
         surveyFailureByFlight.isEmpty() && !isStaySurveyIncomplete
@@ -252,16 +253,15 @@ final class PlanSearch implements PlanTask {
     return Optional.of(progress());
   }
 
-  /** Returns the summary, which names the flights that get a level for the opposite direction. */
-  private Sentence summaryWithCaution(PlanningProblem<NoticeRef> problem) {
+  /** Returns a caution if any flights get a level for the opposite direction. */
+  private static List<Sentence> describeOpposedLevels(
+      ProposedPlan plan, PlanningProblem<NoticeRef> problem) {
     List<String> opposed =
-        proposal.moves().stream()
+        plan.moves().stream()
             .filter(each -> Planner.endsAtOpposedLevel(problem, each.flight(), each.by()))
             .map(each -> Objects.requireNonNullElse(each.view().label(), each.view().reference()))
             .toList();
-    return opposed.isEmpty()
-        ? proposal.summary()
-        : proposal.summary().followedBy(Sentence.of("plan.opposite-level", opposed));
+    return opposed.isEmpty() ? List.of() : List.of(Sentence.of("plan.opposite-level", opposed));
   }
 
   /**

@@ -316,6 +316,7 @@ public final class PlanService implements PlanApi, Closeable {
       List<Move> chosenMoves = chooseMoves(run, request.notices());
       interruptedPlans.save(run, chosenMoves);
       run.isInterrupted = false;
+      run.choose(chosenMoves);
       task =
           new PlanApplication(
               new PlanApplication.Services(surveyFactory, shiftService, conflictAnswers),

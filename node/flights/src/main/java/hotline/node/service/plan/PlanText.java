@@ -78,7 +78,7 @@ final class PlanText {
    * applied.
    */
   static RefusedException toRefusal(Rejection<NoticeRef> rejection, TrafficSurvey survey) {
-    String flight = shortReference(rejection.flight());
+    Sentence flight = survey.nameOfOwn(rejection.flight());
     NoticeRef other = rejection.other();
     if (other == null
         && (rejection.reason() == Obstacle.OWN_FLIGHTS
@@ -109,7 +109,7 @@ final class PlanText {
     return new RefusedException(
         RefusalCodes.MOVE_CONFLICTS,
         rejection.reason() == Obstacle.OWN_FLIGHTS
-            ? Sentence.of("plan.check.own-flight", flight, shortReference(other))
+            ? Sentence.of("plan.check.own-flight", flight, survey.nameOfOwn(other))
             : Sentence.of("plan.check.other-flight", flight, shortReference(other)));
   }
 

@@ -37,9 +37,11 @@ import org.jspecify.annotations.Nullable;
  * versions of the notices concerned.
  *
  * @param moves the moves, earliest flight first
+ * @param cautions what the officer must know before applying them
  */
-record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int conflicts) {
-  static final ProposedPlan EMPTY = new ProposedPlan(List.of(), List.of(), 0);
+record ProposedPlan(
+    List<Move> moves, List<UnresolvedConflict> remaining, int conflicts, List<Sentence> cautions) {
+  static final ProposedPlan EMPTY = new ProposedPlan(List.of(), List.of(), 0, List.of());
 
   /**
    * A conflict between a specific version of one of this party's notices and a specific version of
@@ -134,7 +136,11 @@ record ProposedPlan(List<Move> moves, List<UnresolvedConflict> remaining, int co
             .sorted(Comparator.comparing(each -> each.view().start()))
             .toList();
     int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
-    return new ProposedPlan(moves, List.copyOf(remaining), resolved + remaining.size());
+    return new ProposedPlan(moves, List.copyOf(remaining), resolved + remaining.size(), List.of());
+  }
+
+  ProposedPlan withCautions(List<Sentence> all) {
+    return new ProposedPlan(moves, remaining, conflicts, List.copyOf(all));
   }
 
   private static UnresolvedConflict toUnresolvedConflict(

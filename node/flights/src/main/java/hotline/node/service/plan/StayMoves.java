@@ -276,7 +276,7 @@ final class StayMoves {
             RefusalCodes.MOVE_CONFLICTS,
             Sentence.of(
                 "plan.check.other-flight",
-                PlanText.shortReference(ref),
+                survey.nameOfOwn(ref),
                 node.traffic().nameOf(obstacle.get())));
       }
       if (!isPermitted(flight, choice)) {
@@ -285,13 +285,11 @@ final class StayMoves {
     });
   }
 
-  private static RefusedException notAllowed(NoticeRef flight) {
+  private RefusedException notAllowed(NoticeRef flight) {
     return new RefusedException(
         RefusalCodes.MOVE_NOT_ALLOWED,
         Sentence.of(
-            "plan.check.not-allowed",
-            PlanText.shortReference(flight),
-            Sentence.of("plan.check.stay")));
+            "plan.check.not-allowed", survey.nameOfOwn(flight), Sentence.of("plan.check.stay")));
   }
 
   /** Describes the move of a stay, from its present place. */

@@ -303,6 +303,11 @@ final class TrafficSurvey {
     return Optional.ofNullable(movableFlights.get(ref));
   }
 
+  /** Names a flight of this party as the screens do, by its call sign if it has one. */
+  Sentence nameOfOwn(NoticeRef flight) {
+    return MoveCautions.nameOf(flight, factory);
+  }
+
   /** Returns a notice of another party that the survey has found. */
   Notice otherPartyNotice(NoticeRef ref) {
     return Objects.requireNonNull(otherPartyNotices.get(ref));

@@ -154,7 +154,8 @@ class PlannerTest {
       Reply partialReply = north.submit(new PlanRequest.Apply(plan.id(), List.of(first)));
       assertThat(partialReply.code()).isEqualTo("move-conflicts");
       assertThat(partialReply.sentence())
-          .contains("your flight " + line.findNotice(north, above).reference());
+          .contains("your flight " + line.findNotice(north, above).label());
+      assertThat(north.planner().plan().orElseThrow().leftOut()).containsExactly(above);
       assertThat(north.submit(new PlanRequest.Apply(plan.id(), List.of("N-NOSUCH"))).code())
           .isEqualTo("move-unknown");
       assertThat(north.submit(new PlanRequest.Apply("P-0", null)).code()).isEqualTo("plan-unknown");
