@@ -6,6 +6,7 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,18 +49,28 @@ record ConflictDeadline(
     boolean isFound = conflict.certainty() == Certainty.EXACT || conflict.messageId() != null;
     Instant ours = isFound ? takeOffs.get(conflict.ownEntity()) : null;
     Instant theirs = isFound ? takeOffs.get(conflict.otherEntity()) : null;
-    Instant takeOff =
+    List<Instant> takeOffsBefore =
         Stream.concat(Stream.ofNullable(ours), Stream.ofNullable(theirs))
             .filter(start::isAfter)
+            .toList();
+    Instant takeOff =
+        takeOffsBefore.stream()
             .min(Comparator.comparing((Instant each) -> each.isAfter(now) ? each : now))
             .orElse(null);
     if (takeOff == null || conflict.arranged() || !start.isAfter(now)) {
       return new ConflictDeadline(start, null, isSoon ? Urgency.START : Urgency.DISTANT, isSoon);
     }
+    Urgency urgency =
+        isSoon || TodoSection.isImminent(start, takeOff) ? Urgency.START : Urgency.TAKE_OFF;
+    boolean needsThisRoom = isSoon || ours != null || ConflictItems.isForThisParty(conflict);
+    // A time that has passed counts up, so it is shown only if nothing imminent counts down.
+    Instant next =
+        Stream.concat(takeOffsBefore.stream(), Stream.of(start).filter(_ -> isSoon))
+            .filter(now::isBefore)
+            .min(Comparator.naturalOrder())
+            .orElse(takeOff);
+    Milestone milestone = next.equals(ours) ? Milestone.OUR_TAKE_OFF : Milestone.THEIR_TAKE_OFF;
     return new ConflictDeadline(
-        takeOff,
-        takeOff.equals(ours) ? Milestone.OUR_TAKE_OFF : Milestone.THEIR_TAKE_OFF,
-        isSoon || TodoSection.isImminent(start, takeOff) ? Urgency.START : Urgency.TAKE_OFF,
-        isSoon || ours != null || ConflictItems.isForThisParty(conflict));
+        next, next.equals(start) ? null : milestone, urgency, needsThisRoom);
   }
 }

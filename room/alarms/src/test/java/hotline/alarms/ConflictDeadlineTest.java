@@ -124,6 +124,18 @@ class ConflictDeadlineTest {
   }
 
   @Test
+  void timerCountsDownToAnImminentEventRatherThanUpFromAPastStart() {
+    var bothDue = Map.of("A", minute(5), "theirs300", minute(-6));
+
+    assertThat(read(bothDue, conflict("A", 300)).getFirst().facts())
+        .returns(minute(5), TodoItem.Facts::time)
+        .returns(Milestone.OUR_TAKE_OFF, TodoItem.Facts::milestone);
+    assertThat(read(Map.of("theirs4", minute(-6)), conflict("A", 4)).getFirst().facts())
+        .returns(minute(4), TodoItem.Facts::time)
+        .returns(null, TodoItem.Facts::milestone);
+  }
+
+  @Test
   void answerUnableSoundsAtOnceAndNotAgainWhenTheFlightHasLeft() {
     Conflict offered = with(forSouth(conflict("A", 420)), "state", ConflictState.UNABLE);
 

@@ -1,6 +1,7 @@
 package hotline.console.todo;
 
 import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
@@ -17,6 +18,8 @@ public enum TimerLabel {
   ANSWER("todo.timer.to-answer", "todo.timer.overdue"),
   START(null, "todo.timer.since-start"),
   OUR_TAKE_OFF("todo.timer.to-take-off", "todo.timer.late"),
+  /** A broad flight of this party is urgent from the start of its blocks. */
+  OUR_BLOCKS("todo.timer.to-blocks", "todo.timer.since-blocks"),
   THEIR_TAKE_OFF("todo.timer.to-their-start", "todo.timer.since-their-start"),
   END("todo.timer.to-end", "todo.timer.since-end"),
   ENTRY("todo.timer.to-entry", "todo.timer.since-entry"),
@@ -39,8 +42,13 @@ public enum TimerLabel {
 
   public static TimerLabel of(PageContext page, TodoItem item) {
     TodoItem.Milestone milestone = item.facts().milestone();
+    if (milestone == TodoItem.Milestone.THEIR_TAKE_OFF) {
+      return THEIR_TAKE_OFF;
+    }
     if (milestone != null) {
-      return milestone == TodoItem.Milestone.OUR_TAKE_OFF ? OUR_TAKE_OFF : THEIR_TAKE_OFF;
+      String flight = item.subjectAs(FlightViews.Conflict.class).ownEntity();
+      boolean isBroad = page.findNotice(flight).filter(each -> each.broad() != null).isPresent();
+      return isBroad ? OUR_BLOCKS : OUR_TAKE_OFF;
     }
     if (item.subject() instanceof Message newest) {
       OpenItems.Flood flood = item.flood();
