@@ -125,6 +125,29 @@ class DayBoardTest {
         north.notices().notices(true).stream().map(FlightViews.Notice::version).toList());
   }
 
+  @Test
+  void climbIntoAnOrbitIsMetAtItsOwnLevels() {
+    var _ = declare(south, "12.1N 12E", "FL030 FL050 10:08 10");
+    String legs =
+        "12N 12E [take off 500 ft, 130 kt, rate 500 ft/min] to 12.1N 12E [FL140-150, stay 60 min, 8 NM] to 12.6N 12E";
+    var route =
+        new NoticeRequest.Route(List.of(legs), null, null, null, "2030-03-04T10:00Z", null, null);
+    var reply =
+        north.submit(NoticeRequest.Declare.builder("patrol").label("CLIMBER").route(route).build());
+    assertThat(reply.done()).as(reply.toString()).isTrue();
+    var own =
+        north.notices().notices(false).stream()
+            .filter(each -> "CLIMBER".equals(each.label()))
+            .findFirst()
+            .orElseThrow();
+    Await.atMost(Duration.ofMinutes(1))
+        .until(() -> outlook(own, 0).present().conflicts() == 1, () -> "the conflict is known");
+
+    assertThat(select(own, 0, 0).replaceAll("<[^>]*>", ""))
+        .contains("at FL030–050")
+        .doesNotContain("The orbit meets");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void selectingSendsNothingAndOnlyApplyAsks(boolean broad) {

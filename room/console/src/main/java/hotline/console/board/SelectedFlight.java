@@ -33,7 +33,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -156,11 +155,15 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
         && !obstacle.isOffTime();
   }
 
-  private Optional<Span> orbitMeeting(Obstacle obstacle) {
+  /** Compares the levels too, because the climb into an orbit overlaps it in time. */
+  private boolean meetsOrbit(Obstacle obstacle) {
     Instant at = plannedTimeOf(obstacle);
+    Span met = obstacle.periods().getFirst();
     return stays()
-        .filter(it -> !meetsBlocks(obstacle) && !at.isBefore(it.start()) && !at.isAfter(it.end()))
-        .findFirst();
+        .filter(it -> !at.isBefore(it.start()) && !at.isAfter(it.end()))
+        .anyMatch(it ->
+            met.floorFeet() <= it.ceilingFeet() + move().feet()
+                && met.ceilingFeet() >= it.floorFeet() + move().feet());
   }
 
   /** Says which part of the flight meets an obstacle, as in "The orbit meets South MS2C3". */
@@ -171,7 +174,7 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
     String key = "board.meets.flight";
     if (meetsBlocks(obstacle)) {
       key = "board.meets.blocks";
-    } else if (orbitMeeting(obstacle).isPresent()) {
+    } else if (meetsOrbit(obstacle)) {
       key = "board.meets.orbit";
     } else if (followsStay != precedesStay) {
       key = followsStay ? "board.meets.way-back" : "board.meets.way-out";
@@ -182,22 +185,11 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
   /** Says at which levels and times the flight meets an obstacle. */
   public Sentence describePeriods(Obstacle obstacle) {
     Span first = obstacle.periods().getFirst();
-    // The climb into an orbit overlaps it in time, but its heights are not those of the orbit.
-    Span within = orbitMeeting(obstacle).orElse(null);
-    LongUnaryOperator limited =
-        feet ->
-            within == null
-                ? feet
-                : move().feet()
-                    + Math.clamp(feet - move().feet(), within.floorFeet(), within.ceilingFeet());
     List<Sentence> parts = new ArrayList<>();
     parts.add(
         Sentence.of(
             "board.meets.at",
-            OutlookProfile.levelsOf(
-                limited.applyAsLong(first.floorFeet()),
-                limited.applyAsLong(first.ceilingFeet()),
-                usesFlightLevels()),
+            OutlookProfile.levelsOf(first.floorFeet(), first.ceilingFeet(), usesFlightLevels()),
             SortieLegs.minuteOf(first.start()) + "–" + SortieLegs.minuteOf(first.end())));
     if (obstacle.periods().size() > 1) {
       parts.add(
