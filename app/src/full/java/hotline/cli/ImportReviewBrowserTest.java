@@ -111,7 +111,7 @@ class ImportReviewBrowserTest {
   private static void assertKeysSelectAndTick(OfficerBrowser desk) {
     desk.click(row(desk, "HAWK11").locator("a")).pressKey("Space");
     desk.awaitText("#import-declare", "Declare 21 flights").pressKey("ArrowDown");
-    desk.awaitText(".as-read .selected", "Orbit at Chur");
+    desk.awaitText(".as-read .selected", "Orbit at Chur (CH)");
     PlaywrightAssertions.assertThat(row(desk, "VIPER21").locator("a")).isFocused();
     assertThat(desk.locateAll("map-figure").getAttribute("data-figure")).contains("VIPER21");
     assertThat(row(desk, "HAWK11").locator("input").isChecked()).isFalse();

@@ -51,10 +51,13 @@ public final class PlaceChoices {
             .gazetteer()
             .flatMap(gazetteer -> gazetteer.townNear(at))
             .filter(each -> !each.position().equals(at));
+    Optional<Landmark> place = input.gazetteer().flatMap(gazetteer -> gazetteer.at(at));
     return new PlaceChoice(
         candidate.answer,
         candidate.title,
-        town.map(each -> Sentence.of("review.near", each.name())).orElse(candidate.title),
+        town.flatMap(each ->
+                place.map(it -> Sentence.of("review.in-country-near", it.country(), each.name())))
+            .orElse(candidate.title),
         List.of(at.latNanodegrees(), at.lngNanodegrees()));
   }
 }

@@ -50,8 +50,9 @@ public final class PlaceReader {
    * The name of a place in a word or two.
    *
    * @param isNearby whether the position is only near the place
+   * @param country the country of the town or airport at exactly this position, or else empty
    */
-  public record ShortName(String text, boolean isNearby) {}
+  public record ShortName(String text, boolean isNearby, String country) {}
 
   /**
    * One meaning of an ambiguous name.
@@ -173,11 +174,16 @@ public final class PlaceReader {
         .map(Map.Entry::getKey)
         .or(() ->
             input.gazetteer().flatMap(all -> all.at(at).map(place -> shortNameOf(place, all))))
-        .map(name -> new ShortName(name, false))
+        .map(name ->
+            new ShortName(
+                name,
+                false,
+                input.gazetteer().flatMap(all -> all.at(at)).map(Landmark::country).orElse("")))
         .or(() ->
             nearestNamedPlace(at, PlaceDirectory::nearestTown)
                 .map(place ->
-                    new ShortName(place.getKey(), place.getValue().distanceMm(at) > AT_PLACE_MM)));
+                    new ShortName(
+                        place.getKey(), place.getValue().distanceMm(at) > AT_PLACE_MM, "")));
   }
 
   /**

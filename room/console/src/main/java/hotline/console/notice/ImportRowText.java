@@ -200,9 +200,21 @@ public record ImportRowText(PageContext page, ImportRow row) {
   /** Returns a place as it was entered. A code or a position is followed by its town. */
   private Sentence placeOf(EnteredFlight route, String entered, int point) {
     return RouteName.placeOf(page, route.routeLatLng(), point)
-        .filter(name -> !entered.regionMatches(true, 0, name.text(), 0, name.text().length()))
-        .map(name -> name.isNearby() ? Sentence.of("review.near", name.text()) : name.text())
+        .map(name -> explain(entered, name))
+        .filter(name -> !name.isEmpty())
         .map(name -> Sentence.of("review.place", entered, name))
         .orElse(Sentence.verbatim(entered));
+  }
+
+  /** Gives a town its country, because a village that is not known may have a namesake abroad. */
+  private static Sentence explain(String entered, ShortName name) {
+    if (entered.regionMatches(true, 0, name.text(), 0, name.text().length())) {
+      return entered.contains(",") || name.country().isEmpty()
+          ? Sentence.EMPTY
+          : Sentence.verbatim(name.country());
+    }
+    return name.isNearby()
+        ? Sentence.of("review.near", name.text())
+        : Sentence.verbatim(name.text());
   }
 }
