@@ -55,8 +55,8 @@ class DemoPicturesTest {
       for (String title :
           List.of(
               "North's room sees",
-              "The two days have",
-              "The conflict is arranged",
+              "declares its day",
+              "its officer can agree",
               "The collision is averted",
               "The STOP still sounds")) {
         advanceTo(visitor, page, title);
