@@ -39,7 +39,7 @@ class DemoBrowserTest {
           "its officer can agree",
           "south presses Agree",
           "The conflict is arranged",
-          "The trails show how the jets avoid each other",
+          "The map shows how the jets avoid each other",
           "The collision is averted. The jets passed",
           "decides to suspend",
           "south presses Suspend",

@@ -86,16 +86,14 @@ public final class ChangeChapter implements Chapter {
 
   private TakeOffOption checkClimb(DemoContext demo) {
     DemoParty north = demo.north();
-    String board = RoomElements.boardSelecting(sortie);
     demo.show(
         Caption.of(
                 "%s is in its orbit at FL090–100, and asks for FL140–150.".formatted(CALLSIGN),
                 "Its officer checks the climb first.")
-            .showing(DemoNames.NORTH, board)
+            .showing(DemoNames.NORTH, RoomElements.boardSelecting(sortie))
             .pointingAt(DemoNames.NORTH, RoomElements.SELECTED_FLIGHT, CALLSIGN));
-    demo.showPressOnPage(
+    demo.showPressInForm(
         north,
-        board,
         Map.of("level", NEW_LEVEL),
         RoomElements.CHANGE_LEVEL_BUTTON,
         "Check for all later legs too");

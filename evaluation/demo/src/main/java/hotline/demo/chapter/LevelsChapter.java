@@ -14,7 +14,6 @@ import hotline.line.terms.LevelBand;
 import hotline.line.terms.Terms;
 import hotline.line.terms.Zone;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -103,7 +102,7 @@ public final class LevelsChapter implements Chapter {
             "North's node has found a free level",
             () -> Optional.ofNullable(north.client().planner().findMoves(flight).ownLevel()));
     reachedLevel = DECLARED_LEVEL + move.feet() / 100;
-    demo.showPressOnPage(north, page, Map.of(), RoomElements.LEVELS_BUTTON, "Move");
+    demo.showPressOnPage(north, page, RoomElements.LEVELS_BUTTON, "Move");
     north.submitUnlessDone(
         "move its flight",
         new NoticeRequest.Shift(flight, move.feet(), null, null, 1, true),

@@ -38,7 +38,7 @@ public final class PassingChapter implements Chapter {
     demo.show(
         collision.onBothMaps(
             Caption.of(
-                "The trails show how the jets avoid each other.",
+                "The map shows how the jets avoid each other.",
                 collision.describeManoeuvres() + ".")));
     demo.awaitTime(closest.plus(TIME_TO_PART), "The jets pass each other…");
     Instant shownUntil = collision.awaitEndOfAlerts().plus(OUTCOME_TIME);

@@ -69,7 +69,7 @@ public final class SortiesChapter implements Chapter {
                     .formatted(
                         declaredConflicts.size() - remainingConflicts.size(),
                         declaredConflicts.size()),
-                "But a transport of South crosses the orbit of %s, and neither can move."
+                "But a transport of South crosses the orbit of %s, and both flights are locked."
                     .formatted(DemoDay.LOCKED_CALLSIGN))
             .showing(DemoNames.NORTH, RoomElements.boardSelecting(lockedPair.north()))
             .pointingAt(DemoNames.NORTH, RoomElements.SELECTED_FLIGHT, DemoDay.LOCKED_CALLSIGN));

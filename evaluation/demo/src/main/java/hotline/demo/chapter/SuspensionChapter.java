@@ -86,12 +86,8 @@ public final class SuspensionChapter implements Chapter {
             .showing(DemoNames.SOUTH, "/status")
             .pointingAt(DemoNames.SOUTH, RoomElements.SUSPEND_BUTTON, "Suspend"),
         before);
-    demo.showPressOnPage(
-        demo.south(),
-        "/status",
-        Map.of("words", REASON),
-        RoomElements.SUSPEND_NOW_BUTTON,
-        "Suspend now");
+    demo.showPressInForm(
+        demo.south(), Map.of("words", REASON), RoomElements.SUSPEND_NOW_BUTTON, "Suspend now");
     suspendLine(demo);
     demo.showWhile(
         Caption.of("South has suspended the line.", "No new flight can be declared.")

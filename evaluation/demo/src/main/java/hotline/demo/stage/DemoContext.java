@@ -141,11 +141,18 @@ public final class DemoContext {
     awaitReader(PRESS_TIME.multipliedBy(2));
   }
 
-  /** Like {@link #showPress}, but first opens the button's page and fills in its form. */
-  public void showPressOnPage(
-      DemoParty side, String path, Map<String, String> fields, String selector, String label) {
+  /** Like {@link #showPress}, but first opens the button's page. */
+  public void showPressOnPage(DemoParty side, String path, String selector, String label) {
     Caption press = playback.snapshot().caption().pressing(side.party(), selector, label);
-    playback.show(press.showing(side.party(), path).typing(fields));
+    playback.show(press.showing(side.party(), path));
+    awaitReader(PRESS_TIME.multipliedBy(2));
+  }
+
+  /** Like {@link #showPress}, but first fills in the button's form. */
+  public void showPressInForm(
+      DemoParty side, Map<String, String> fields, String selector, String label) {
+    Caption press = playback.snapshot().caption().pressing(side.party(), selector, label);
+    playback.show(press.typing(fields));
     awaitReader(PRESS_TIME.multipliedBy(2));
   }
 
