@@ -44,6 +44,21 @@ class RealTimeScenesTest extends CrossingScenes {
     assertThat(isAccepted(new NoticeRequest.Shift(hawk, 1_000L, 0L, null, null, true))).isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void flightThatIsDeclaredAfterItsStartIsLateOnlyIfReadyShowsThatItHadNotLeft(boolean isChecked) {
+    scene.playUntil(670);
+    String hawk = declare(longFlight("HAWK1", 10));
+    if (isChecked) {
+      var _ = ready(scene.north, hawk);
+    }
+    activate(hawk);
+    scene.restartNorth();
+    scene.playUntil(700);
+
+    assertThat(lateFlights()).hasSize(isChecked ? 1 : 0).allMatch(each -> each.seconds() >= 660);
+  }
+
   @Test
   void delayOutlastsAMoveAnAmendmentAndARestart() {
     String hawk = declare(longFlight("HAWK1", 10));

@@ -7,6 +7,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.TakeOffTimeStore.TakeOffTime;
@@ -15,6 +16,8 @@ import hotline.node.service.common.ViewContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -28,9 +31,15 @@ public final class TakeOffTimes {
   /** A route that begins farther than this from the place of the take-off begins in the air. */
   private static final long SAME_ORIGIN_MAX_MM = 10 * 1_852_000L;
 
+  private static final int CHECKED_FLIGHTS_MAX = 1_000;
+
   private final ViewContext context;
   private final PrivateStore store;
   private final Activations activations;
+
+  /** The flights whose first take-off has been checked, so that they were still on the ground. */
+  private final Map<EntityId, Boolean> checked =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CHECKED_FLIGHTS_MAX));
 
   TakeOffTimes(ViewContext context, PrivateStore store, FlightHistory history) {
     this.context = context;
@@ -89,17 +98,24 @@ public final class TakeOffTimes {
   }
 
   /**
-   * A report is no take-off for a broad flight, or for one that was declared after its departure.
+   * A report is no take-off for a broad flight. Neither is it for one that was declared after its
+   * departure, unless an officer has since checked its take-off.
    */
   private Optional<TakeOffTime> ofReport(Notice flight, long version, long atUs)
       throws IOException {
     FlightAirspace reported = store.ownAirspace(new NoticeRef(flight.entity(), version));
     return reported.isBroad()
             || reported.declared().isEmpty()
-            || activations.reportsOf(flight).declaredUs()
-                >= reported.flown().startUs() + Activations.DEPARTURE_MARGIN_US
+            || (!checked.containsKey(flight.entity())
+                && activations.reportsOf(flight).declaredUs()
+                    >= reported.flown().startUs() + Activations.DEPARTURE_MARGIN_US)
         ? Optional.empty()
         : Optional.of(new TakeOffTime(atUs, reported.flown().origin(), false));
+  }
+
+  /** Notes that an officer has pressed <i>Ready</i> for a flight. */
+  void onChecked(EntityId flight) {
+    checked.put(flight, true);
   }
 
   /** Stores the take-off of a flight that is about to be reported as flying for the first time. */
