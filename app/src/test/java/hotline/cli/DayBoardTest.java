@@ -11,6 +11,7 @@ import hotline.api.query.OutlookApi.Finding;
 import hotline.api.query.OutlookApi.FlightOutlook;
 import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.request.ArrangementRequest;
+import hotline.api.request.DeclarationBuilder;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.ArrangementViews.ArrangementForm;
@@ -84,13 +85,22 @@ class DayBoardTest {
             "2030-03-04T" + parts.get(2) + "Z",
             "for " + parts.get(3) + " min",
             null);
-    var reply =
-        node.submit(
-            NoticeRequest.Declare.builder("patrol")
-                .label(label)
-                .broad(broad)
-                .volumes(List.of(area))
-                .build());
+    return submit(
+        node, label, NoticeRequest.Declare.builder("patrol").broad(broad).volumes(List.of(area)));
+  }
+
+  private static FlightViews.Notice declareRoute(LineApi node, String legs, String start) {
+    var route =
+        new NoticeRequest.Route(
+            List.of(legs), null, null, null, "2030-03-04T" + start + "Z", null, null);
+    return submit(
+        node,
+        "ROUTE" + AREAS.incrementAndGet(),
+        NoticeRequest.Declare.builder("patrol").route(route));
+  }
+
+  private static FlightViews.Notice submit(LineApi node, String label, DeclarationBuilder flight) {
+    var reply = node.submit(flight.label(label).build());
     assertThat(reply.done()).as(reply.toString()).isTrue();
     TwoPartyLine.awaitConfirmed(line.southData);
     return node.notices().notices(false).stream()
@@ -130,18 +140,8 @@ class DayBoardTest {
     var _ = declare(south, "12.1N 12E", "FL030 FL050 10:08 10");
     String legs =
         "12N 12E [take off 500 ft, 130 kt, rate 500 ft/min] to 12.1N 12E [FL140-150, stay 60 min, 8 NM] to 12.6N 12E";
-    var route =
-        new NoticeRequest.Route(List.of(legs), null, null, null, "2030-03-04T10:00Z", null, null);
-    var reply =
-        north.submit(NoticeRequest.Declare.builder("patrol").label("CLIMBER").route(route).build());
-    assertThat(reply.done()).as(reply.toString()).isTrue();
-    var own =
-        north.notices().notices(false).stream()
-            .filter(each -> "CLIMBER".equals(each.label()))
-            .findFirst()
-            .orElseThrow();
-    Await.atMost(Duration.ofMinutes(1))
-        .until(() -> outlook(own, 0).present().conflicts() == 1, () -> "the conflict is known");
+    var own = declareRoute(north, legs, "10:00");
+    awaitConflicts(own, 1);
 
     assertThat(select(own, 0, 0).replaceAll("<[^>]*>", ""))
         .contains("at FL030–050")
@@ -272,6 +272,17 @@ class DayBoardTest {
     awaitConflicts(own, 2);
 
     assertPartialMoveIsRefused(own, 2_000, 0, "longer or closer");
+  }
+
+  @Test
+  void partialMoveMustNotCloseUpOnAFlightAlongTheSameTrack() {
+    // At 300 kt, South passes 14N 12E at 10:00:50, which is 4 NM behind North.
+    declareRoute(south, "13N 12E [FL100, 300 kt] to 16N 12E", "09:48:50");
+    declare(south, "14N 12E", "FL100 FL110 09:50 10");
+    var own = declareRoute(north, "14N 12E [FL100, 300 kt] to 14.8N 12E", "10:00");
+    awaitConflicts(own, 2);
+
+    assertPartialMoveIsRefused(own, 0, 60, "longer or closer");
   }
 
   @Test

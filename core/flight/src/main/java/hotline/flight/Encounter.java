@@ -2,11 +2,14 @@ package hotline.flight;
 
 import hotline.airspace.Datum;
 import hotline.airspace.DeclaredVolume;
+import hotline.airspace.FlightPath;
+import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.airspace.ProtectedVolume.Part;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.flight.KnownTraffic.Finding;
+import java.util.stream.LongStream;
 
 /** One period of a finding, together with the two protected regions that overlap in it. */
 public record Encounter(Finding finding, TimeInterval times, Regions regions) {
@@ -30,6 +33,30 @@ public record Encounter(Finding finding, TimeInterval times, Regions regions) {
     long farMm = Math.min(regions.ownPart.radiusMm(), distanceMm + regions.otherPart.radiusMm());
     long middleMm = Math.clamp((nearMm + farMm) / 2, 0, distanceMm);
     return middleMm == 0 ? from : from.toward(from.initialBearingMillidegrees(to), middleMm);
+  }
+
+  /**
+   * Returns the separation that two aircraft on paths keep at their closest, as a share of the
+   * minima. The result is 1 if they keep the minima, or if either flies in a block, where its place
+   * is not known. Of the delays that a finding allows, only the extremes are compared.
+   */
+  public double separationShare() {
+    FlightPath own = regions.own.path();
+    FlightPath other = regions.other.path();
+    if (own == null || other == null) {
+      return 1;
+    }
+    Minima minima = regions.own.minimaIfNear(regions.other);
+    Timing delay = finding.ownTiming().relativeTo(finding.otherTiming());
+    return LongStream.of(delay.earliestUs(), delay.latestUs())
+        .distinct()
+        .boxed()
+        .flatMap(us -> FlightPath.closestApproach(own.shifted(us, 0), other, minima).stream())
+        .map(pass ->
+            Math.max(
+                (double) pass.horizontalMm() / minima.horizontalMm(),
+                (double) pass.verticalFeet() / minima.verticalFeet()))
+        .reduce(1.0, Math::min);
   }
 
   /**

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 /**
  * Decides whether a flight may make a move after which conflicts remain. The move must end at least
  * one conflict, and must neither create nor worsen any. A conflict worsens if it lasts longer, if
- * the two come closer in height, or if it loses its arrangement. For a conflict between a sortie
- * and another own flight, {@link OwnPair} decides instead.
+ * the two come closer in height or on their paths, or if it loses its arrangement. For a conflict
+ * between a sortie and another own flight, {@link OwnPair} decides instead.
  *
  * <p>The route of a broad flight is judged as well as its blocks, because it can come closer to
  * another flight while the conflict of the blocks stays the same.
@@ -31,11 +31,22 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
   /** Converted heights are rounded, so a move can change a depth by a few feet. */
   private static final long ROUNDING_FEET = 10;
 
-  /** How long a finding lasts, and the greatest height that the two regions share. */
-  private record Exposure(long durationUs, long endUs, long depthFeet) {
+  /**
+   * A closest approach is found to within a small error, which is below this share of a minimum.
+   */
+  private static final double ROUNDING_SHARE = 0.01;
+
+  /**
+   * How long a finding lasts, the greatest height that the two regions share, and the least {@link
+   * Encounter#separationShare}.
+   */
+  private record Exposure(long durationUs, long endUs, long depthFeet, double separationShare) {
     static Exposure of(Encounter it) {
       return new Exposure(
-          it.times().endUs() - it.times().startUs(), it.times().endUs(), it.depthFeet());
+          it.times().endUs() - it.times().startUs(),
+          it.times().endUs(),
+          it.depthFeet(),
+          it.separationShare());
     }
 
     /** Adds one period, which must not begin before any that this exposure contains. */
@@ -43,11 +54,14 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
       return new Exposure(
           durationUs + Math.clamp(next.endUs - endUs, 0, next.durationUs),
           Math.max(endUs, next.endUs),
-          Math.max(depthFeet, next.depthFeet));
+          Math.max(depthFeet, next.depthFeet),
+          Math.min(separationShare, next.separationShare));
     }
 
     boolean exceeds(Exposure before) {
-      return durationUs > before.durationUs || depthFeet > before.depthFeet + ROUNDING_FEET;
+      return durationUs > before.durationUs
+          || depthFeet > before.depthFeet + ROUNDING_FEET
+          || separationShare < before.separationShare - ROUNDING_SHARE;
     }
   }
 
