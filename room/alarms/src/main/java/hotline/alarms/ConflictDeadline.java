@@ -63,9 +63,13 @@ record ConflictDeadline(
     Urgency urgency =
         isSoon || TodoSection.isImminent(start, takeOff) ? Urgency.START : Urgency.TAKE_OFF;
     boolean needsThisRoom = isSoon || ours != null || ConflictItems.isForThisParty(conflict);
-    // A time that has passed counts up, so it is shown only if nothing imminent counts down.
+    // A time that has passed counts up, so it gives way to an imminent one. Our own late flight may
+    // leave at any moment, and gives way only to the conflict itself.
+    boolean isOursLate = takeOff.equals(ours) && !takeOff.isAfter(now);
     Instant next =
-        Stream.concat(takeOffsBefore.stream(), Stream.of(start).filter(_ -> isSoon))
+        Stream.concat(
+                takeOffsBefore.stream().filter(_ -> !isOursLate),
+                Stream.of(start).filter(_ -> isSoon))
             .filter(now::isBefore)
             .min(Comparator.naturalOrder())
             .orElse(takeOff);
