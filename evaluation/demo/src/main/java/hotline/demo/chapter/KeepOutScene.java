@@ -175,12 +175,15 @@ final class KeepOutScene {
     Housekeeping.endFlight(demo.north(), waitingFlight);
   }
 
+  /** Later in the day, the keep-out can also name sorties of the story. */
   void checkResult(DemoChecks checks) {
     checks.recordCheck(
-        wasAnswered && namedAtFirst.equals(Set.of(AIRBORNE_CALLSIGN, WAITING_CALLSIGN)),
+        wasAnswered && namedAtFirst.containsAll(Set.of(AIRBORNE_CALLSIGN, WAITING_CALLSIGN)),
         "a keep-out was answered during the suspension, and named the two flights that cross it");
     checks.recordCheck(
-        reachedLevelFt == CLEAR_LEVEL_FT && namedAfterClimb.equals(Set.of(WAITING_CALLSIGN)),
+        reachedLevelFt == CLEAR_LEVEL_FT
+            && namedAfterClimb.contains(WAITING_CALLSIGN)
+            && !namedAfterClimb.contains(AIRBORNE_CALLSIGN),
         "the airborne flight was moved 1,000 ft above the keep-out, which no longer names it");
   }
 }
