@@ -7,7 +7,7 @@
 !{var item = line.item();}
 <details class="whole also in-row" data-key="${item.key()}" data-joined="${item.key()}" data-sounds="${item.sounds()}">
   <summary>
-    ${AlarmShapes.renderShape(line.isCollisionCourse() ? "p1" : AlarmShapes.priorityOf(item.severity()))}
+    ${AlarmShapes.renderShape(line.isCollisionCourse() ? "p1" : item.isConflict() ? "p2" : AlarmShapes.priorityOf(item.severity()))}
     <span role="${item.isAlarm() ? "alert" : null}">${ItemCard.title(page, line)}</span>
     @if(item.time() != null && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="timing" aria-live="off">@template.todo.timer(page, item)</span>@endif
   </summary>

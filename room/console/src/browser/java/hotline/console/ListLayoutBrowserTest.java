@@ -49,6 +49,59 @@ class ListLayoutBrowserTest extends BrowserTest {
                 .equals(true));
   }
 
+  private void showFiveAnswersOfReady() {
+    for (int i = 0; i < 5; i++) {
+      var answer =
+          new TakeOffAnswer(
+              i,
+              Samples.NOW,
+              TakeOffResult.WAIT,
+              Sentence.verbatim("Wait " + i),
+              List.of(),
+              List.of(),
+              List.of());
+      line.takeOffs.add(
+          new TakeOff(
+              Samples.entityId(i), "RLF" + i, 1, false, Samples.NOW, TakeOffStage.CHECKED, answer));
+    }
+    line.notifyChange();
+    page.locator("#ready-answers a:text-is('RLF4: Wait 4')").waitFor();
+  }
+
+  @Test
+  void answersOfReadyNeitherDisplaceNorFoldAnUnansweredWarning() {
+    line.alerts.clear();
+    Locator warning = receive(61, "WARNING", "Missile test now.");
+    showFiveAnswersOfReady();
+    warning.locator(".accept button").click();
+    page.locator(".clock").hover();
+    page.locator("#todo [data-key^=WARNING]:not([data-state=unaccepted])").waitFor();
+
+    assertThat(
+            page.locator(
+                    "#todo .item:has(.take-off-answer) ~ :is([data-state=unaccepted], [data-key^=WARNING])")
+                .count())
+        .isZero();
+    assertUncovered("#todo .todo-cards > :is([data-key^=WARNING], [data-state=unaccepted]) h3");
+
+    // This window has room for the WARNING and the alarms, but not for the answers as well.
+    page.setViewportSize(1_366, 1_050);
+    page.locator("#todo [data-key^=WARNING]:not([data-folded])").waitFor();
+    assertUncovered("#todo [data-key^=WARNING] .answer button");
+  }
+
+  @Test
+  void newPageOpensWithTheListAtItsTop() {
+    line.alerts.clear();
+    showFiveAnswersOfReady();
+    page.locator("#todo").evaluate("list => list.scrollTo(0, 200)");
+    assertThat(page.locator("#todo").evaluate("list => list.scrollTop")).isEqualTo(200);
+
+    page.evaluate("hotline.open('/flights')");
+    page.locator("table.board").first().waitFor();
+    assertThat(page.locator("#todo").evaluate("list => list.scrollTop")).isEqualTo(0);
+  }
+
   @Test
   void longTextsAndScrollingHideNeitherThePhraseNorTheStop() {
     // A long text leaves the banner when it is acknowledged.
@@ -66,22 +119,7 @@ class ListLayoutBrowserTest extends BrowserTest {
   @Test
   void everyAnswerOfReadyStaysOpenAndItsResultInViewBehindDangers() {
     receive(61, "WARNING", "Missile test. ".repeat(100));
-    for (int i = 0; i < 5; i++) {
-      var answer =
-          new TakeOffAnswer(
-              i,
-              Samples.NOW,
-              TakeOffResult.WAIT,
-              Sentence.verbatim("Wait " + i),
-              List.of(),
-              List.of(),
-              List.of());
-      line.takeOffs.add(
-          new TakeOff(
-              Samples.entityId(i), "RLF" + i, 1, false, Samples.NOW, TakeOffStage.CHECKED, answer));
-    }
-    line.notifyChange();
-    page.locator("#ready-answers a:text-is('RLF4: Wait 4')").waitFor();
+    showFiveAnswersOfReady();
 
     assertThat(page.locator("#todo .item:not([data-folded]) .take-off-answer").count())
         .isEqualTo(5);

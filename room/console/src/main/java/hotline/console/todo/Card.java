@@ -222,6 +222,13 @@ public record Card(
     return joined.stream().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
   }
 
+  boolean soundsOrHasUrgentMessage() {
+    return items().anyMatch(TodoItem::sounds)
+        || items()
+            .flatMap(each -> Stream.ofNullable(each.incomingMessage()))
+            .anyMatch(Message::urgent);
+  }
+
   /** Returns the highest severity of the card's items. */
   public Severity severity() {
     return items().map(TodoItem::severity).min(Comparator.naturalOrder()).orElseThrow();

@@ -107,6 +107,7 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
         // F2 acknowledges the first item that sounds, so this one precedes the conflicts' cards.
         int index = conflicts.isEmpty() ? cards.size() : cards.indexOf(conflicts.getFirst());
         acknowledgeAllItem(page, list.items()).ifPresent(item -> cards.add(index, Card.of(item)));
+        moveAnswersBehindAlarms(cards);
       } else {
         cards.sort(Comparator.comparing(Card::severity));
       }
@@ -121,6 +122,20 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
       }
     }
     return new TodoLayout(sections, listed.size() - shown.size(), pins);
+  }
+
+  /**
+   * Moves the answers of <i>Ready</i> behind the last card that sounds or has an urgent message to
+   * answer. An answer is never folded, so it could otherwise push such a card out of view.
+   */
+  private static void moveAnswersBehindAlarms(List<Card> cards) {
+    int end = cards.size();
+    while (end > 0 && !cards.get(end - 1).soundsOrHasUrgentMessage()) {
+      end--;
+    }
+    cards
+        .subList(0, end)
+        .sort(Comparator.comparing(card -> card.item().kind() == ItemKind.TAKE_OFF_CHECK));
   }
 
   /** Reorders conflicts so that those of one flight cannot take all the rows of a section. */

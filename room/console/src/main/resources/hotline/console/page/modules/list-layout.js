@@ -9,6 +9,8 @@ const ROWS = "#todo .todo-rows > [data-encounter]";
 const HEADINGS =
   "#todo-act-now > h2, #todo .profile-note, #todo > [role=alert]:has(+ #todo-list), #todo .clear-calls";
 const SOUNDING = "[data-state=unaccepted]";
+/** The answers of Ready neither fold these cards nor scroll them out of view. */
+const PRESSING = `${SOUNDING}, :has(.answer)`;
 const CALL = "[data-key^=call-]:has(.call)";
 /** The answer of Ready is silent, but a pilot is waiting for it, so it is never folded. */
 const TAKE_OFF = ":has(.take-off-answer)";
@@ -98,8 +100,7 @@ function foldToFit(cards, required, frozen) {
   const overflows = (items = wanted) =>
     heightOf([...find(HEADINGS), ...items]) > column.clientHeight;
   /** @param {HTMLElement} card */
-  const worth = (card) =>
-    Number(card.dataset.id === chosenId) + 2 * Number(card.matches(`${SOUNDING}, :has(.answer)`));
+  const worth = (card) => Number(card.dataset.id === chosenId) + 2 * Number(card.matches(PRESSING));
 
   // Above another page, a phone has room for little more than the rows and a call.
   if (phone.matches && !column.closest(".list-view"))
@@ -107,11 +108,10 @@ function foldToFit(cards, required, frozen) {
   for (const card of foldable.toSorted((a, b) => worth(a) - worth(b))) {
     if (worth(card) > 0 && !frozen.length && overflows())
       column.toggleAttribute("data-tight", true);
-    if (
-      !card.matches(ESSENTIAL) &&
-      overflows(card.dataset.pin && major.length > wanted.length ? major : wanted)
-    )
-      fold(card);
+    const rivals = (card.dataset.pin && major.length > wanted.length ? major : wanted).filter(
+      (each) => !(card.matches(PRESSING) && each.matches(TAKE_OFF)),
+    );
+    if (!card.matches(ESSENTIAL) && overflows(rivals)) fold(card);
   }
   if (!frozen.length && overflows()) column.toggleAttribute("data-tight", true);
   const needed = cards.filter((card) => card.dataset.pin || required.includes(card));
@@ -272,9 +272,9 @@ function scrollToNews(cards, isIdle) {
   // Once the last alarm has been acknowledged, the list returns from it to the first phrases.
   if (!alarm && alarmKey !== keyOf(alarm) && pinnedPhrases(cards).length && isIdle)
     column.scrollTop = 0;
+  const mayLeaveTop = !cards.some((card) => card.dataset.pin || card.matches(PRESSING));
   if (alarm && alarmKey !== keyOf(alarm)) reveal(alarm);
-  else if (answer && answerKey !== answer.dataset.key && !alarm && !cards[0].dataset.pin)
-    reveal(answer);
+  else if (answer && answerKey !== answer.dataset.key && mayLeaveTop) reveal(answer);
   alarmKey = keyOf(alarm);
   answerKey = answer?.dataset.key;
 }
@@ -283,6 +283,20 @@ function scrollToNews(cards, isIdle) {
 function reveal(item) {
   if (item.style.position === "sticky") column.scrollTop = 0;
   else item.scrollIntoView({ block: "nearest" });
+}
+
+/**
+ * Starts the list of a new page at its top, or at the title of the next alarm if that would be out
+ * of view. The list does not move while the officer is aiming at an item.
+ */
+function onNewPage() {
+  arrangeList();
+  if (aimedItem()) return;
+  column.scrollTop = 0;
+  const alarm = nextAlarm(find(CARDS));
+  if (!alarm || alarm.style.position === "sticky") return;
+  if (alarm.getBoundingClientRect().bottom > column.getBoundingClientRect().bottom)
+    alarm.scrollIntoView({ block: "start" });
 }
 
 /**
@@ -315,8 +329,8 @@ export function startListLayout() {
   column.addEventListener("click", onClick);
   column.addEventListener("toggle", arrangeList, true);
   column.addEventListener("scroll", repeatHiddenAnswers);
-  for (const type of ["hotline:page", "hotline:aim-ended"])
-    document.addEventListener(type, arrangeList);
+  document.addEventListener("hotline:page", onNewPage);
+  document.addEventListener("hotline:aim-ended", arrangeList);
   const observer = new ResizeObserver(() => requestAnimationFrame(arrangeList));
   for (const each of [column, localAlerts]) observer.observe(each);
   arrangeList();
