@@ -53,6 +53,7 @@
       @endfor
     </table>
   `)
+  @if(open)<div class="row"><button class="btn go big">${page.text("plan.apply")}</button></div>@endif
   @for(var move : plan.moves())
     @if(move.stay() != null)
       @template.part.pane("ps-" + move.reference(), page.text("plan.stays", FlightText.nameOf(move.label(), move.reference()), move.stay().describe()), body = @`
@@ -60,5 +61,4 @@
       `)
     @endif
   @endfor
-  @if(open)<div class="row"><button class="btn go big">${page.text("plan.apply")}</button></div>@endif
 `)
