@@ -19,7 +19,7 @@
       !{String id = "move-" + each.move().feet() + "-" + each.move().seconds();}
       <a class="btn" id="${id}" href="${selected.urlOf(each.move(), id)}" data-choice aria-current="${each.move().equals(move) ? "true" : null}"><span><b>${page.localise(selected.describe(each.move()))}:</b> ${page.localise(selected.describeResult(each))}</span></a>
     @else
-      <p class="soft">${page.text("board.no-proposal")}</p>
+      <p class="soft">${page.localise(selected.explainMissingProposals())}</p>
     @endfor
     @if(asks)
       !{var search = Form.forAction(page, "/act/notices/" + entity + "/find-shift").withFields("do");}

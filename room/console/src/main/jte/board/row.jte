@@ -13,7 +13,7 @@
 !{var flight = row.flight();}
 !{var notice = row.notice();}
 !{boolean over = NoticePage.isOver(page, notice);}
-!{var lane = Lane.of(axis, row);}
+!{var lane = Lane.of(axis, row, hotline.console.board.SelectedFlight.explainsNumbers(board, row));}
 !{String remark = row.remark(page);}
 !{var caption = remark.isEmpty() ? null : lane.place(remark).orElse(null);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : null}" aria-current="${row.isSelected() ? "true" : null}">

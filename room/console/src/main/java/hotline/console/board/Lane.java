@@ -51,14 +51,19 @@ public record Lane(
     }
   }
 
-  /** Lays out a row of the board. */
+  /** Lays out a row whose conflicts have no numbers. */
   public static Lane of(BoardAxis axis, Row row) {
+    return of(axis, row, false);
+  }
+
+  /** Lays out a row of the board. */
+  public static Lane of(BoardAxis axis, Row row, boolean isNumbered) {
     return new Lane(
         axis,
         new Period(row.start(), row.flight().end()),
         staysOf(row.flight()),
         row.hasLeft(),
-        LaneMarks.of(axis, row.start(), row.obstacles(), row.isSelected() && row.notice().own()),
+        LaneMarks.of(axis, row.start(), row.obstacles(), isNumbered),
         row.isSelected());
   }
 

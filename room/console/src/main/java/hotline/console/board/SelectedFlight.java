@@ -9,6 +9,7 @@ import hotline.api.query.OutlookApi.ObstacleKind;
 import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffStage;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Span;
 import hotline.api.view.FlightMoves.SuggestedMove;
@@ -93,6 +94,37 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
    */
   public Optional<TakeOff> takeOff() {
     return board.page().api().departures().takeOff(row.notice().entity());
+  }
+
+  /** Returns whether the panel of a row has a sentence for each number that the row would show. */
+  public static boolean explainsNumbers(FlightBoard board, FlightBoard.Row row) {
+    PageContext page = board.page();
+    FlightViews.Notice notice = row.notice();
+    if (!row.isSelected()
+        || !notice.own()
+        || page.isReadOnly()
+        || NoticePage.isOver(page, notice)) {
+      return false;
+    }
+    TakeOff takeOff = page.api().departures().takeOff(notice.entity()).orElse(null);
+    if (takeOff == null || takeOff.stage() == TakeOffStage.CHANGE_CHECKED) {
+      return true;
+    }
+    return takeOff.stage() != TakeOffStage.CHANGE_NOT_RECORDED
+        && of(board, row).filter(each -> !each.hasStarted()).isPresent();
+  }
+
+  /** Says that no move is proposed, and names the flight's locks if it has any. */
+  public Sentence explainMissingProposals() {
+    List<PlanViews.FlightLock> locks =
+        board.page().api().planner().locks().stream()
+            .filter(each -> each.entity().equals(row.notice().entity()))
+            .toList();
+    boolean level = locks.stream().anyMatch(PlanViews.FlightLock::level);
+    if (locks.stream().anyMatch(PlanViews.FlightLock::time)) {
+      return Sentence.of(level ? "board.locked.both" : "board.locked.time");
+    }
+    return Sentence.of(level ? "board.locked.level" : "board.no-proposal");
   }
 
   /** Returns whether the chosen move is worth a check. */

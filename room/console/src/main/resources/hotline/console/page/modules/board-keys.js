@@ -1,5 +1,5 @@
 // Makes each table of flights one stop of Tab. The arrow keys move between its rows, across its
-// pages, and between the controls of a row.
+// pages, and between the controls of a row. Opening a change in flight puts the focus in its field.
 import { onEachPage } from "./each-page.js";
 
 const CONTROLS = "tbody :is(a[href], button, input:not([type=hidden]))";
@@ -89,7 +89,21 @@ function focusNamedRow() {
     controlsOf(row)[0]?.focus({ preventScroll: true });
 }
 
+/** @param {MouseEvent} event */
+function focusFieldOfChange(event) {
+  const summary = event.target instanceof Element && event.target.closest("#change summary");
+  const change = summary && summary.closest("details");
+  if (!change || change.open) return;
+  const field = change.querySelector("input:not([type=hidden])");
+  if (!(field instanceof HTMLElement)) return;
+  // The browser would open the form only after this event, and a hidden field takes no focus.
+  event.preventDefault();
+  change.open = true;
+  field.focus();
+}
+
 export function followBoardKeys() {
+  document.addEventListener("click", focusFieldOfChange);
   document.addEventListener("keydown", move);
   document.addEventListener("focusin", rememberStop);
   document.addEventListener("hotline:shown", markStops);
