@@ -87,7 +87,7 @@ class ListLayoutBrowserTest extends BrowserTest {
     // This window has room for the WARNING and the alarms, but not for the answers as well.
     page.setViewportSize(1_366, 1_050);
     page.locator("#todo [data-key^=WARNING]:not([data-folded])").waitFor();
-    assertUncovered("#todo [data-key^=WARNING] .answer button");
+    assertUncovered("#todo [data-key^=WARNING] .answer");
   }
 
   @Test
