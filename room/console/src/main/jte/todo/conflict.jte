@@ -24,8 +24,9 @@
     @endif
   </p>
   !{var text = new hotline.console.conflict.ConflictText(page, conflict);}
+  !{var meeting = conflict.nextMeeting(page.now());}
   <p>
-    ${text.levels()} · ${Format.periodHtml(conflict.overlapStart(), conflict.overlapEnd(), page.now())} · ${text.place()}
+    ${text.levels()} · ${Format.periodHtml(meeting.start(), meeting.end(), page.now())}@if(meeting.end().isBefore(conflict.overlapEnd())) · ${page.text("board.meets.again", hotline.console.present.SortieLegs.minuteOf(conflict.nextMeeting(meeting.end()).start()))}@endif · ${text.place()}
   </p>
   @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
     <dl class="facts whole">@template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))</dl>

@@ -4,10 +4,12 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.TodoItem.Milestone;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.FlightViews.ConflictPeriod;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +43,25 @@ record ConflictDeadline(
     }
   }
 
+  /**
+   * Returns the part of an item's key that changes whenever the conflict has to sound again: with
+   * its urgency, and for a meeting that is not yet imminent when the previous one ends.
+   */
+  String token(Conflict conflict, Instant now) {
+    List<ConflictPeriod> meetings = conflict.meetings();
+    long pauses =
+        IntStream.rangeClosed(1, meetings.indexOf(conflict.nextMeeting(now)))
+            .filter(
+                i -> !TodoSection.isImminent(meetings.get(i).start(), meetings.get(i - 1).end()))
+            .count();
+    return needsThisRoom && urgency != Urgency.DISTANT
+        ? urgency.token + (pauses == 0 ? "" : "-" + pauses)
+        : Urgency.DISTANT.token;
+  }
+
   /** Returns the deadline of a conflict, given the imminent take-offs by the ids of the flights. */
   static ConflictDeadline of(Conflict conflict, Map<String, Instant> takeOffs, Instant now) {
-    Instant start = conflict.overlapStart();
+    Instant start = conflict.nextMeeting(now).start();
     boolean isSoon = TodoSection.isImminent(start, now);
     // Two flights that are still being compared, as after every amendment, usually prove clear.
     boolean isFound = conflict.certainty() == Certainty.EXACT || conflict.messageId() != null;

@@ -4,6 +4,7 @@ import hotline.alarms.AcknowledgedItems.Entry;
 import hotline.api.query.TodoItem;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.FlightViews.ConflictPeriod;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +36,8 @@ final class ConflictHandover {
 
   void onEnded(TodoItem item, Entry entry, long nowNs) {
     if (item.subject() instanceof Conflict conflict) {
-      endedByDistantKey.put(ConflictItems.keyOf(conflict, ConflictDeadline.Urgency.DISTANT), entry);
+      endedByDistantKey.put(
+          ConflictItems.keyOf(conflict, ConflictDeadline.Urgency.DISTANT.token), entry);
     }
     if (item.subject() instanceof Conflict conflict && conflict.certainty() == Certainty.EXACT) {
       endedByPair.put(
@@ -78,10 +80,16 @@ final class ConflictHandover {
     Ended ended = find(item, conflict);
     return ended != null
             && conflict.certainty() == Certainty.EXACT
-            && !conflict.overlapStart().isBefore(ended.conflict.overlapStart().minus(GROWTH_MAX))
-            && !conflict.overlapEnd().isAfter(ended.conflict.overlapEnd().plus(GROWTH_MAX))
+            && conflict.meetings().stream().allMatch(each -> isWithin(each, ended.conflict))
         ? ended.entry
         : null;
+  }
+
+  private static boolean isWithin(ConflictPeriod meeting, Conflict earlier) {
+    return earlier.meetings().stream()
+        .anyMatch(each ->
+            !meeting.start().isBefore(each.start().minus(GROWTH_MAX))
+                && !meeting.end().isAfter(each.end().plus(GROWTH_MAX)));
   }
 
   private @Nullable Ended find(TodoItem item, Conflict conflict) {

@@ -54,8 +54,7 @@ final class ConflictItems {
       if (isListed(each, context.now())) {
         Sentence title =
             titlesByFlight.computeIfAbsent(each.ownEntity(), _ -> title(context, each));
-        items.add(
-            toItem(each, ConflictDeadline.of(each, takeOffs, context.now()), title, restoring));
+        items.add(toItem(each, takeOffs, context.now(), title, restoring));
         reminderOf(context, each).ifPresent(items::add);
       }
     }
@@ -124,7 +123,12 @@ final class ConflictItems {
   }
 
   private static TodoItem toItem(
-      Conflict conflict, ConflictDeadline deadline, Sentence title, boolean restoring) {
+      Conflict conflict,
+      Map<String, Instant> takeOffs,
+      Instant now,
+      Sentence title,
+      boolean restoring) {
+    ConflictDeadline deadline = ConflictDeadline.of(conflict, takeOffs, now);
     boolean asksForMove =
         !conflict.arranged()
             && !conflict.quiet()
@@ -138,7 +142,7 @@ final class ConflictItems {
             : TodoSection.LATER;
     return TodoItem.of(
             due ? ItemKind.CONFLICT : ItemKind.DISTANT_CONFLICT,
-            keyOf(conflict, deadline.needsThisRoom() ? deadline.urgency() : Urgency.DISTANT),
+            keyOf(conflict, deadline.token(conflict, now)),
             conflict,
             title)
         .withTime(deadline.at(), deadline.milestone())
@@ -146,13 +150,13 @@ final class ConflictItems {
         .inSection(conflict.arranged() && !due ? TodoSection.ARRANGED : section);
   }
 
-  static String keyOf(Conflict conflict, Urgency urgency) {
+  static String keyOf(Conflict conflict, String urgency) {
     return "conflict:%s-%s-%s-%s%s"
         .formatted(
             conflict.reference(),
             conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name(),
             conflict.overlapStart(),
-            urgency.token,
+            urgency,
             arrangementNews(conflict).orElse(""));
   }
 
@@ -259,7 +263,7 @@ final class ConflictItems {
             .sorted(
                 Comparator.comparing((TodoItem item) -> !concernsThisRoom(item))
                     .thenComparing(item -> timeLeft(item, now))
-                    .thenComparing(item -> item.subjectAs(Conflict.class).overlapStart()))
+                    .thenComparing(item -> item.subjectAs(Conflict.class).nextMeeting(now).start()))
             .toList();
     for (TodoItem item : candidates) {
       if (cardKeys.size() < CARDS_MAX && flightsWithCards.add(flightOf(item))) {

@@ -15,7 +15,9 @@ import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
+import hotline.api.view.FlightViews.ConflictPeriod;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -133,6 +135,35 @@ class ConflictDeadlineTest {
     assertThat(read(Map.of("theirs4", minute(-6)), conflict("A", 4)).getFirst().facts())
         .returns(minute(4), TodoItem.Facts::time)
         .returns(null, TodoItem.Facts::milestone);
+  }
+
+  private static Conflict meetingAt(Conflict conflict, int... startsAndEnds) {
+    List<ConflictPeriod> meetings = new ArrayList<>();
+    for (int i = 0; i < startsAndEnds.length; i += 2) {
+      meetings.add(new ConflictPeriod(minute(startsAndEnds[i]), minute(startsAndEnds[i + 1])));
+    }
+    return with(conflict, "overlapEnd", meetings.getLast().end(), "meetings", meetings);
+  }
+
+  @Test
+  void conflictSoundsBeforeEachMeetingThatFollowsALongPause() {
+    Conflict twice = meetingAt(conflict("A", 10), 10, 14, 20, 22, 70, 76);
+
+    assertThat(step(0, Map.of(), twice)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(15, Map.of(), twice)).as("a short pause").isEqualTo("ACT_NOW");
+    assertThat(step(30, Map.of(), twice)).isEqualTo("LATER");
+    assertThat(read(Map.of(), twice).getFirst().time()).isEqualTo(minute(70));
+    assertThat(step(56, Map.of(), twice)).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void amendmentThatFillsThePauseBetweenTwoMeetingsSounds() {
+    Conflict twice = meetingAt(forSouth(conflict("A", 10)), 10, 14, 20, 22);
+    assertThat(step(0, Map.of(), twice)).isEqualTo("ACT_NOW sounds");
+
+    assertThat(step(1, Map.of(), with(twice, "reference", "same"))).isEqualTo("ACT_NOW");
+    assertThat(step(2, Map.of(), meetingAt(with(twice, "reference", "worse"), 10, 22)))
+        .isEqualTo("ACT_NOW sounds");
   }
 
   @Test

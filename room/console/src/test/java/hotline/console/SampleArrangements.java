@@ -7,6 +7,7 @@ import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.text.Sentence;
+import java.util.List;
 import java.util.Objects;
 
 /** Arrangements of the sample conflict. */
@@ -64,6 +65,7 @@ final class SampleArrangements {
             null,
             null,
             false,
-            null));
+            null),
+        List.of());
   }
 }

@@ -6,6 +6,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.traffic.SeparationMinima;
 import hotline.text.Sentence;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Conflicts in any number, for a busy list. */
@@ -76,6 +77,7 @@ final class SampleConflicts {
         false,
         false,
         null,
-        null);
+        null,
+        List.of());
   }
 }

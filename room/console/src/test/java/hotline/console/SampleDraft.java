@@ -82,7 +82,8 @@ final class SampleDraft {
         false,
         false,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns an own notice as other parties see it. */

@@ -345,7 +345,8 @@ public final class Samples {
         false,
         false,
         null,
-        null);
+        null,
+        List.of());
   }
 
   static TermsViews.Terms terms(long number, String state, List<String> signedBy, String margin) {

@@ -7,6 +7,7 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
 import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *     the conflict
  * @param marginsOnly whether the known paths keep the minima even if either aircraft is early or
  *     late by its buffer in time, so that only the buffers around them overlap
+ * @param meetings the separate periods within {@code times} in which volumes conflict, in order.
+ *     They are not stored, so a conflict that is read from the disk has only one.
  */
 public record Conflict(
     NoticeRef own,
@@ -36,7 +39,8 @@ public record Conflict(
     Position place,
     @Nullable ClosestApproach closest,
     AgreedMinima.@Nullable Applied minima,
-    boolean marginsOnly) {
+    boolean marginsOnly,
+    List<TimeInterval> meetings) {
   /**
    * Orders conflicts by start time, and breaks ties by this party's notice and then the other
    * notice.
@@ -48,6 +52,7 @@ public record Conflict(
 
   /** Returns this conflict as it stands while some of the other notice's volumes are unknown. */
   public Conflict withUnknownVolumes() {
-    return new Conflict(own, other, times, heights, datumsDiffer, place, closest, minima, false);
+    return new Conflict(
+        own, other, times, heights, datumsDiffer, place, closest, minima, false, meetings);
   }
 }

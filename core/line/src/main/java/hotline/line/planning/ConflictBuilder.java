@@ -121,7 +121,22 @@ final class ConflictBuilder {
         closest,
         applied,
         bothFollowPaths
-            && TimeMargins.keepPathsApart(own.volumes(), other.volumes(), agreedBufferUs));
+            && TimeMargins.keepPathsApart(own.volumes(), other.volumes(), agreedBufferUs),
+        findMeetings());
+  }
+
+  /** Joins the periods of the conflicting pairs, which must be sorted, where they touch. */
+  private List<TimeInterval> findMeetings() {
+    List<TimeInterval> meetings = new ArrayList<>();
+    for (VolumePair pair : conflictingPairs) {
+      if (meetings.isEmpty() || pair.startUs() > meetings.getLast().endUs()) {
+        meetings.add(pair.times());
+      } else {
+        TimeInterval last = meetings.removeLast();
+        meetings.add(new TimeInterval(last.startUs(), Math.max(last.endUs(), pair.endUs())));
+      }
+    }
+    return List.copyOf(meetings);
   }
 
   /**

@@ -278,10 +278,11 @@ public final class ConflictJournal implements Closeable {
       Fields fields,
       AgreedMinima.@Nullable Applied minima,
       boolean marginsOnly) {
+    var times = new TimeInterval(readLong(fields, 0), readLong(fields, 1));
     return new Conflict(
         own,
         other,
-        new TimeInterval(readLong(fields, 0), readLong(fields, 1)),
+        times,
         new HeightBand(
             GeometryCodecs.readDatum(fields.at(2)), readLong(fields, 3), readLong(fields, 4)),
         fields.small(5, 0, 1) == 1,
@@ -290,7 +291,8 @@ public final class ConflictJournal implements Closeable {
             .nullable(8, field -> field.tuple(8, ConflictJournal::decodeClosestApproach))
             .orElse(null),
         minima,
-        marginsOnly);
+        marginsOnly,
+        List.of(times));
   }
 
   private static ClosestApproach decodeClosestApproach(Fields fields) {

@@ -50,7 +50,8 @@ class ConflictTrackerTest {
         new Position(0, 0),
         null,
         null,
-        false);
+        false,
+        List.of(extent.times()));
   }
 
   private static EntityId entityId(int noticeNumber) {

@@ -146,6 +146,9 @@ public final class FlightViews {
   /** A party's recorded dispute of a notice. */
   public record Dispute(String party, Instant said, DisputeGround ground, String reason) {}
 
+  /** One period in which two flights conflict. Sorties often meet on the way out and back. */
+  public record ConflictPeriod(Instant start, Instant end) {}
+
   /**
    * Two notices of different parties whose volumes overlap, or may overlap.
    *
@@ -165,6 +168,7 @@ public final class FlightViews {
    *     answered UNABLE, and neither aircraft is known to have left its path
    * @param arrangement the latest arrangement that was answered AFFIRM, even if it has ended
    * @param proposal a later proposal, if there is one
+   * @param meetings the separate periods of the overlap, in order; never empty
    */
   public record Conflict(
       String reference,
@@ -191,12 +195,25 @@ public final class FlightViews {
       Boolean marginsOnly,
       Boolean quiet,
       @Nullable Arrangement arrangement,
-      @Nullable Arrangement proposal) {
-    /** Treats missing flags as false, because nodes of earlier releases omit them. */
+      @Nullable Arrangement proposal,
+      List<ConflictPeriod> meetings) {
+    /** Supplies the members that nodes of earlier releases omit. */
     public Conflict {
+      meetings =
+          meetings == null || meetings.isEmpty()
+              ? List.of(new ConflictPeriod(overlapStart, overlapEnd))
+              : meetings;
       unresolvable = Boolean.TRUE.equals(unresolvable);
       marginsOnly = Boolean.TRUE.equals(marginsOnly);
       quiet = Boolean.TRUE.equals(quiet);
+    }
+
+    /** Returns the first meeting that has not ended, or else the last one. */
+    public ConflictPeriod nextMeeting(Instant now) {
+      return meetings.stream()
+          .filter(each -> each.end().isAfter(now))
+          .findFirst()
+          .orElse(meetings.getLast());
     }
 
     /** Returns whether an arrangement is in effect. The conflict is then silent, but not clear. */

@@ -124,7 +124,7 @@ public final class FlightObstacles {
           new Obstacle(
               each.ownEntity().equals(entity) ? each.otherEntity() : each.ownEntity(),
               each.arranged() ? Kind.ARRANGED : Kind.OTHER_PARTY,
-              each.overlapStart()));
+              each.nextMeeting(page.now()).start()));
     }
     for (FlightMeetings.Met each : meetingsOf(entity)) {
       all.add(new Obstacle(each.entity(), Kind.OWN, each.meeting().start()));

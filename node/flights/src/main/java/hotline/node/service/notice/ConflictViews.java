@@ -4,6 +4,7 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.ClosestApproach;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
 import hotline.api.query.LineQueries;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ArrangementViews;
@@ -297,7 +298,13 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         declared
             .flatMap(arrangements::proposalOf)
             .map(each -> arrangementViews.toView(pairState, each))
-            .orElse(null));
+            .orElse(null),
+        exact == null ? List.of() : exact.meetings().stream().map(ConflictViews::toView).toList());
+  }
+
+  private static FlightViews.ConflictPeriod toView(TimeInterval times) {
+    return new FlightViews.ConflictPeriod(
+        Micros.toInstant(times.startUs()), Micros.toInstant(times.endUs()));
   }
 
   /** Returns false for the draft of an amendment, which no arrangement covers. */
