@@ -175,6 +175,50 @@ class ChangeInFlightScenesTest extends CrossingScenes {
   }
 
   @Test
+  void laterChangeReplacesOnlyTheUntoldInstructionAboutTheSameThing() {
+    launch(patrol("FL150"));
+    var _ = make(stay(10));
+    var _ = make(new ChangeInFlight(hawk, FlightChange.LEVEL, "FL230", false, null, null));
+    var _ = make(stay(10));
+    var _ = make(new ChangeInFlight(hawk, FlightChange.LEVEL, "FL200", false, null, null));
+    assertThat(phrase())
+        .matches(
+            "HAWK1, hold at [^,]* until \\d{4}, maintain flight level 200, then flight level 150 on leaving the hold");
+
+    var _ = make(new ChangeInFlight(hawk, FlightChange.LEAVE, null, null, null, null));
+    assertThat(phrase()).contains("flight level 200", "leave the hold").doesNotContain("until");
+
+    var _ = make(divert(60, 40));
+    var _ = make(divert(-60, 40));
+    assertThat(phrase())
+        .matches("HAWK1, maintain flight level 200, divert direct to [^,]*")
+        .endsWith(legs().getLast().place());
+  }
+
+  @Test
+  void amendmentReplacesAnUntoldChangeOfLevel() {
+    launch(patrol("FL150"));
+    var _ = make(level("FL230"));
+
+    scene.north.submits(patrol("FL200").toBuilder().entity(hawk).build());
+
+    assertThat(scene.north.api().guidance().pilotInstructions()).hasSize(1);
+    assertThat(phrase()).contains("flight level 200").doesNotContain("flight level 230");
+  }
+
+  @Test
+  void latestInstructionIsListedFirst() {
+    launch(patrol("FL150").toBuilder().label("ALP1").build());
+    var _ = make(stay(10));
+    scene.playUntil(5);
+    launch(patrol("FL250"));
+
+    var _ = make(stay(10));
+
+    assertThat(phrase()).startsWith("HAWK1");
+  }
+
+  @Test
   void longerStayIsCheckedAndARemainingConflictIsOnlyNamed() {
     southDeclares(ABOVE.between(15_000, 16_000).until(120));
     launch(patrol("FL150-160"));

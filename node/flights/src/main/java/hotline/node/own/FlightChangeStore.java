@@ -7,6 +7,8 @@ import hotline.node.store.NodeDatabase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -35,6 +37,7 @@ public final class FlightChangeStore {
    * @param place the point or the stay that it concerns, or an empty text
    * @param untilUs the new end of a stay or a stop, or 0
    * @param resumes where the aircraft returns to a planned level, or null if it keeps the new one
+   * @param stay the place of the stay or stop whose end it changes, or null
    */
   public record Instruction(
       FlightChange change,
@@ -44,7 +47,55 @@ public final class FlightChangeStore {
       String place,
       long untilUs,
       boolean isOnGround,
-      @Nullable Resumption resumes) {}
+      @Nullable Resumption resumes,
+      @Nullable String stay) {
+    /** Returns what this instruction says apart from its level. */
+    public Optional<Instruction> withoutLevel() {
+      return change == FlightChange.LEVEL
+          ? Optional.empty()
+          : Optional.of(
+              new Instruction(change, atUs, "", 0, place, untilUs, isOnGround, null, stay));
+    }
+
+    /** Returns only the level of this instruction, from a time on and with no level to follow. */
+    public Optional<Instruction> levelFrom(long fromUs) {
+      return level.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new Instruction(FlightChange.LEVEL, fromUs, level, climbs, "", 0, false, null, null));
+    }
+
+    Instruction withoutDirection() {
+      return new Instruction(change, atUs, level, 0, place, untilUs, isOnGround, resumes, stay);
+    }
+
+    /** Returns the part of this instruction that still holds after a later one. */
+    Optional<Instruction> remainderAfter(Instruction later, long nowUs) {
+      long laterUs = Math.max(nowUs, later.atUs);
+      return switch (later.change) {
+        case LEVEL -> {
+          if (later.atUs == 0 || atUs >= laterUs) {
+            yield withoutLevel();
+          }
+          // The aircraft keeps this level while it waits for the later one.
+          yield change == FlightChange.LEVEL ? levelFrom(atUs) : Optional.of(this);
+        }
+        case STAY, LEAVE -> {
+          if (later.change == FlightChange.LEAVE
+              && change == FlightChange.LEVEL
+              && atUs > laterUs) {
+            // The aircraft leaves first, so only a level that the later legs share remains.
+            yield resumes == null ? levelFrom(later.atUs) : Optional.empty();
+          }
+          yield Objects.equals(stay, later.stay) ? Optional.empty() : Optional.of(this);
+        }
+        // The new leg replaces the rest of the sortie, and keeps the level at which it begins.
+        case RETURN, DIVERT ->
+            later.level.isEmpty() && atUs <= laterUs ? levelFrom(atUs) : Optional.empty();
+        case DECLARE -> Optional.of(this);
+      };
+    }
+  }
 
   /** The planned level that follows a changed one, and the place at which it applies. */
   public record Resumption(Point point, String place, String level) {
@@ -67,14 +118,27 @@ public final class FlightChangeStore {
   public record Changes(long count, long version, long madeUs, List<Instruction> untold) {
     public static final Changes NONE = new Changes(0, 0, 0, List.of());
 
-    /** Returns these changes with a further one, which has no instruction if it only declares. */
+    /**
+     * Returns these changes with a further one, which has no instruction if it only declares. It
+     * replaces whatever the untold instructions say about the same level, stay or destination.
+     */
     public Changes followedBy(@Nullable Instruction next, long nextVersion, long nowUs) {
-      List<Instruction> all = Stream.concat(untold.stream(), Stream.ofNullable(next)).toList();
+      List<Instruction> all = next == null ? untold : untoldAfter(next, nowUs);
       return new Changes(
           count + (next == null ? 0 : 1),
           nextVersion,
           nowUs,
           all.subList(Math.max(0, all.size() - UNTOLD_MAX), all.size()));
+    }
+
+    private List<Instruction> untoldAfter(Instruction next, long nowUs) {
+      // The plan assumes a level that the pilot may never have been given, so the aircraft may
+      // have to climb where the plan descends.
+      boolean isLevelUntold = untold.stream().anyMatch(each -> !each.level().isEmpty());
+      return Stream.concat(
+              untold.stream().flatMap(each -> each.remainderAfter(next, nowUs).stream()),
+              Stream.of(isLevelUntold ? next.withoutDirection() : next))
+          .toList();
     }
   }
 

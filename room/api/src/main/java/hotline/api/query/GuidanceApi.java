@@ -31,7 +31,10 @@ public interface GuidanceApi {
       summary = "Whether a flight cruises or stays in levels that are allocated to another party")
   List<LevelFinding> levels(String id);
 
-  /** Returns the instructions that no officer has confirmed yet, those for keep-outs first. */
+  /**
+   * Returns the instructions that no officer has confirmed yet, those for keep-outs first, and then
+   * the latest.
+   */
   @Query(value = "/pilot-instructions", summary = "What the pilots have yet to be told")
   List<PilotInstruction> pilotInstructions();
 

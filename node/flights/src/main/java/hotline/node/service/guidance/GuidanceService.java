@@ -8,6 +8,8 @@ import hotline.api.query.GuidanceApi;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews;
+import hotline.api.view.EnteredFlight;
+import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
@@ -37,6 +39,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -181,8 +184,13 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                   }
                 }));
     addChangesInFlight(instructions);
+    // The latest comes first, because its pilot is waiting. The times must not change while
+    // sorting.
+    Map<String, Long> madeAtUsById = new HashMap<>();
+    instructions.forEach(each -> madeAtUsById.put(each.id(), madeAtUs(each)));
     instructions.sort(
         Comparator.comparing((PilotInstruction each) -> each.keepOut() == null)
+            .thenComparingLong(each -> -madeAtUsById.getOrDefault(each.id(), 0L))
             .thenComparing(PilotInstruction::name)
             .thenComparing(PilotInstruction::id));
     return instructions;
@@ -196,6 +204,10 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             findLive(entity)
                 .filter(_ -> !made.untold().isEmpty())
                 .ifPresent(flight -> {
+                  List<FlightChangeStore.Instruction> untold = stillValid(made, flight);
+                  if (untold.isEmpty()) {
+                    return;
+                  }
                   var name =
                       new TitleNames.Identifier(
                           store.label(entity).orElseGet(() -> NoticeText.shortReference(entity)));
@@ -205,16 +217,52 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                           entity.hex(),
                           name.toString(),
                           Sentence.join(
-                              ", ", made.untold().stream().map(ChangePhrases::summarise).toList()),
+                              ", ", untold.stream().map(ChangePhrases::summarise).toList()),
                           null,
                           false,
                           Sentence.join(
                               ", ",
                               Stream.<Object>concat(
-                                      Stream.of(name),
-                                      made.untold().stream().map(ChangePhrases::speak))
+                                      Stream.of(name), untold.stream().map(ChangePhrases::speak))
                                   .toList())));
                 }));
+  }
+
+  /**
+   * Returns the untold changes without the parts that a later amendment has replaced. That
+   * amendment has an instruction of its own.
+   */
+  private List<FlightChangeStore.Instruction> stillValid(
+      FlightChangeStore.Changes made, Notice flight) {
+    if (flight.version() <= made.version()) {
+      return made.untold();
+    }
+    List<EnteredSortie.Leg> before = legsOf(new NoticeRef(flight.entity(), made.version()));
+    List<EnteredSortie.Leg> after = legsOf(flight.versionRef());
+    return made.untold().stream()
+        .flatMap(each -> ChangePhrases.remainderAfterAmendment(each, before, after).stream())
+        .toList();
+  }
+
+  private List<EnteredSortie.Leg> legsOf(NoticeRef version) {
+    return notices
+        .plannedFlight(version)
+        .map(EnteredFlight::sortie)
+        .map(EnteredSortie::legs)
+        .orElse(List.of());
+  }
+
+  /**
+   * Returns when a flight was last amended or changed, or 0 for an instruction of a shared card.
+   */
+  private long madeAtUs(PilotInstruction instruction) {
+    if (instruction.keepOut() != null || instruction.planned()) {
+      return 0;
+    }
+    EntityId flight = new EntityId(HexFormat.of().parseHex(instruction.entity()));
+    return instruction.id().contains(CHANGE_ID_INFIX)
+        ? store.flightChanges().of(flight).madeUs()
+        : findLive(flight).map(Notice::saidUs).orElse(0L);
   }
 
   /** A level that was changed at the take-off is neither a climb nor a descent. */

@@ -212,7 +212,8 @@ final class SortieChange {
             steps.get(stay).place(),
             endUs,
             steps.get(stay).kind() == Kind.LANDING,
-            null));
+            null,
+            steps.get(stay).place()));
   }
 
   /** The officer says that the aircraft is still in its stay, even if the plan has it elsewhere. */
@@ -236,11 +237,12 @@ final class SortieChange {
           edited.build(bands, terms),
           edited.toRoute(),
           null,
-          new Instruction(FlightChange.LEAVE, laterUs(), "", 0, left.place(), 0, true, null));
+          new Instruction(
+              FlightChange.LEAVE, laterUs(), "", 0, left.place(), 0, true, null, left.place()));
     }
     steps.set(stay, left.lasting(stayedUs + ChangeOfPlan.REACTION_US / 2));
     if (following.kind() != Kind.TRANSIT) {
-      return result(buildWithRoomToLand(divide(stay)), null, "", 0, following.place(), null);
+      return departure(buildWithRoomToLand(divide(stay)), null, left, following);
     }
     // The aircraft sets out from anywhere in its circle, and so is early or late on all later legs.
     double knots = TypedSpeed.parseKnots(following.detail());
@@ -252,7 +254,17 @@ final class SortieChange {
       edited.options.put(
           Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
     }
-    return result(buildWithRoomToLand(stay + 1), start, "", 0, following.place(), null);
+    return departure(buildWithRoomToLand(stay + 1), start, left, following);
+  }
+
+  private Result departure(Sortie next, @Nullable Circle turnsFrom, Step left, Step following) {
+    return new Result(
+        flown,
+        next,
+        edited.toRoute(),
+        turnsFrom,
+        new Instruction(
+            FlightChange.LEAVE, laterUs(), "", 0, following.place(), 0, false, null, left.place()));
   }
 
   private Result divert() {
@@ -335,7 +347,8 @@ final class SortieChange {
         next,
         edited.toRoute(),
         turnsFrom,
-        new Instruction(request.change(), laterUs(), level, climbs, place, 0, false, resumes));
+        new Instruction(
+            request.change(), laterUs(), level, climbs, place, 0, false, resumes, null));
   }
 
   private long laterUs() {
