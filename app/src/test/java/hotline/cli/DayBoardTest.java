@@ -148,6 +148,17 @@ class DayBoardTest {
         .doesNotContain("The orbit meets");
   }
 
+  @Test
+  void climbBetweenTwoPartsOfAStayBelongsToTheOrbit() {
+    var _ = declare(south, "13.5N 14E", "FL200 FL210 10:32 8");
+    String legs =
+        "13N 14E [take off 500 ft, 300 kt, rate 1000 ft/min] to 13.5N 14E [FL150, stay 20 min, 8 NM] to 13.5N 14E [FL260, stay 40 min, 8 NM] to 14N 14E";
+    var own = declareRoute(north, legs, "10:00");
+    awaitConflicts(own, 1);
+
+    assertThat(select(own, 0, 0).replaceAll("<[^>]*>", "")).contains("The orbit meets");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void selectingSendsNothingAndOnlyApplyAsks(boolean broad) {

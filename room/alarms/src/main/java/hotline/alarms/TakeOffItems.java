@@ -22,11 +22,11 @@ final class TakeOffItems {
   static List<TodoItem> of(RuleContext context) {
     return context.api().departures().takeOffs().stream()
         .sorted(LATEST_ANSWER_FIRST)
-        .map(TakeOffItems::toItem)
+        .map(each -> toItem(each, context.now()))
         .toList();
   }
 
-  private static TodoItem toItem(TakeOff flight) {
+  private static TodoItem toItem(TakeOff flight, Instant now) {
     var name = new TitleNames.Identifier(flight.name());
     return switch (flight.stage()) {
       case CHECKED ->
@@ -34,7 +34,10 @@ final class TakeOffItems {
       case WAITING ->
           item(ItemKind.TAKE_OFF_WAIT, "wait", flight, Sentence.of("take-off.waiting", name))
               .withTime(flight.planned())
-              .inSection(TodoSection.NEXT);
+              .inSection(
+                  TodoSection.isImminent(flight.planned(), now)
+                      ? TodoSection.NEXT
+                      : TodoSection.LATER);
       case DUE -> item(ItemKind.TAKE_OFF_DUE, "due", flight, Sentence.of("take-off.due", name));
       case MISSED ->
           item(ItemKind.MISSED_START, "missed", flight, Sentence.of("take-off.missed", name))

@@ -115,6 +115,24 @@ class ArrangedChangeScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void previewShowsAConflictAsArrangedOnlyIfTheChangeKeepsTheArrangement() {
+    holdAboveSouth();
+
+    assertThat(previewIsArranged(new ChangeInFlight(hawk, FlightChange.STAY, null, null, 3L, null)))
+        .isTrue();
+    assertThat(
+            previewIsArranged(
+                new ChangeInFlight(hawk, FlightChange.LEVEL, "FL140", false, null, null)))
+        .isFalse();
+  }
+
+  private boolean previewIsArranged(ChangeInFlight change) {
+    scene.north.submits(change);
+    var outlook = scene.north.api().outlooks().outlookAfterChange(hawk, answer().id());
+    return outlook.orElseThrow().picture().obstacles().getFirst().isArranged();
+  }
+
+  @Test
   void checkOfLeavingTheStayMentionsTheArrangementThatItEnds() {
     holdAboveSouth();
 

@@ -196,6 +196,16 @@ class ChangeInFlightScenesTest extends CrossingScenes {
   }
 
   @Test
+  void returnReplacesAnUntoldLongerStay() {
+    launch(patrol("FL150"));
+    var _ = make(stay(10));
+
+    var _ = make(new ChangeInFlight(hawk, FlightChange.RETURN));
+
+    assertThat(phrase()).startsWith("HAWK1, proceed direct to").doesNotContain("hold");
+  }
+
+  @Test
   void amendmentReplacesAnUntoldChangeOfLevel() {
     launch(patrol("FL150"));
     var _ = make(level("FL230"));

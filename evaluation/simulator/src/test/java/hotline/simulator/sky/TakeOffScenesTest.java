@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.alarm.TodoSection;
+import hotline.api.query.ItemKind;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.query.TodoApi;
 import hotline.api.request.DeclarationBuilder;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PlanRequest;
@@ -77,6 +80,28 @@ class TakeOffScenesTest extends LateRouteScenes {
     assertThat(entered.start()).isEqualTo(wait.at());
     assertThat(entered.sortie()).isNotNull();
     assertThat(own(flight).conflicts()).isZero();
+  }
+
+  @Test
+  void longWaitIsListedAmongTheNextTakeOffsOnlyInItsLastQuarterOfAnHour() {
+    southDeclares(CROSSING.between(5_000, 25_000).from(300).until(1_400));
+    String flight = northDeclares(northbound(30, 40));
+    scene.playUntil(0);
+    assertThat(ready(flight).options()).anyMatch(each -> each.choice() == TakeOffChoice.WAIT);
+    accept(flight, TakeOffChoice.WAIT);
+
+    scene.playUntil(5);
+    assertThat(sectionOfWaitAt(5)).isEqualTo(TodoSection.LATER);
+    scene.playUntil(400);
+    assertThat(sectionOfWaitAt(400)).isEqualTo(TodoSection.NEXT);
+  }
+
+  private TodoSection sectionOfWaitAt(int seconds) {
+    return scene.north.api().todo().readList(TodoApi.Patience.LONG).items().stream()
+        .filter(each -> each.kind() == ItemKind.TAKE_OFF_WAIT)
+        .findFirst()
+        .orElseThrow()
+        .section(at(seconds));
   }
 
   @Test

@@ -176,8 +176,7 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
 
   private Stream<Span> stays() {
     return OutlookProfile.sortieOf(row.flight(), outlook).stream()
-        .flatMap(each -> each.legs().stream())
-        .filter(each -> each.kind() == EnteredSortie.Kind.STAY)
+        .flatMap(each -> SortieLegs.orbitsOf(each.legs()).stream())
         .map(EnteredSortie.Leg::span);
   }
 
@@ -203,10 +202,12 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
     Instant at = plannedTimeOf(obstacle);
     boolean followsStay = stays().anyMatch(it -> at.isAfter(it.end()));
     boolean precedesStay = stays().anyMatch(it -> at.isBefore(it.start()));
+    // A change of level divides an orbit, and its climb lies between the levels of the two parts.
+    boolean isInStay = stays().anyMatch(it -> !at.isBefore(it.start()) && !at.isAfter(it.end()));
     String key = "board.meets.flight";
     if (meetsBlocks(obstacle)) {
       key = "board.meets.blocks";
-    } else if (meetsOrbit(obstacle)) {
+    } else if (meetsOrbit(obstacle) || (followsStay && isInStay)) {
       key = "board.meets.orbit";
     } else if (followsStay != precedesStay) {
       key = followsStay ? "board.meets.way-back" : "board.meets.way-out";

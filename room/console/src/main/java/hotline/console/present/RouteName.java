@@ -42,7 +42,7 @@ public final class RouteName {
     List<Long> latLng = route.routeLatLng();
     EnteredSortie sortie = route.sortie();
     List<Leg> legs = sortie == null ? List.of() : sortie.legs();
-    return longestOf(legs, Kind.STAY)
+    return longestOf(SortieLegs.orbitsOf(legs), Kind.STAY)
         .map(stay -> orbitAt(placeOf(page, latLng, stay.row())))
         .orElseGet(() -> ofPoints(page, latLng, longestOf(legs, Kind.LANDING).map(Leg::row)));
   }

@@ -9,22 +9,54 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Presents the legs of a sortie. */
 public final class SortieLegs {
+  /** The longest hold before a landing that counts as a descent. */
+  private static final Duration DESCENT_MAX = Duration.ofMinutes(15);
+
   private SortieLegs() {}
 
-  /** Returns the places in the order of flight, with the duration of each stay or stop. */
+  /**
+   * Returns the stays of a sortie, except a short hold in which the aircraft descends over its
+   * landing place. A return or a diversion can add such a hold.
+   */
+  public static List<Leg> orbitsOf(List<Leg> legs) {
+    return IntStream.range(0, legs.size())
+        .filter(i -> legs.get(i).kind() == Kind.STAY && !isDescent(legs, i))
+        .mapToObj(legs::get)
+        .toList();
+  }
+
+  private static boolean isDescent(List<Leg> legs, int stay) {
+    EnteredSortie.Span span = legs.get(stay).span();
+    return stay + 1 < legs.size()
+        && legs.get(stay + 1).kind() == Kind.LANDING
+        && !span.end().isAfter(span.start().plus(DESCENT_MAX));
+  }
+
+  /**
+   * Returns the places in the order of flight, with the duration of each stay or stop. A change of
+   * level divides a stay into several legs, whose durations are added.
+   */
   static Sentence describePlaces(EnteredSortie sortie) {
     List<Sentence> places = new ArrayList<>(List.of(Sentence.verbatim(sortie.origin())));
-    for (Leg leg : sortie.legs()) {
-      Duration duration = Duration.between(leg.span().start(), leg.span().end());
+    List<Leg> legs = sortie.legs();
+    Duration duration = Duration.ZERO;
+    for (int i = 0; i < legs.size(); i++) {
+      Leg leg = legs.get(i);
+      duration = duration.plus(Duration.between(leg.span().start(), leg.span().end()));
+      if (leg.kind() == Kind.STAY && i + 1 < legs.size() && legs.get(i + 1).kind() == Kind.STAY) {
+        continue;
+      }
       if (leg.kind() == Kind.TRANSIT) {
         places.add(Sentence.verbatim(leg.place()));
       } else if (duration.isPositive()) {
         String key = leg.kind() == Kind.STAY ? "sortie.stay-at" : "sortie.stop-at";
         places.add(Sentence.of(key, places.removeLast(), duration));
       }
+      duration = Duration.ZERO;
     }
     return Sentence.join(" → ", places);
   }

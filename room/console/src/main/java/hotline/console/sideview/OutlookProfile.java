@@ -116,7 +116,10 @@ public final class OutlookProfile {
             flight.notice().flownVolumes().stream().allMatch(it -> it.band().atStandardPressure()));
   }
 
-  /** Returns heights as the levels, in steps of 500 ft, that lie within them or nearest to them. */
+  /**
+   * Returns heights as the levels, in steps of 500 ft, that lie within them or nearest to them.
+   * Flight levels that reach down to zero begin at {@code GND}.
+   */
   public static String levelsOf(long floorFeet, long ceilingFeet, boolean asFlightLevels) {
     long low = 500 * Math.ceilDiv(Math.max(0, floorFeet), 500);
     long high = 500 * Math.floorDiv(ceilingFeet, 500);
@@ -124,7 +127,8 @@ public final class OutlookProfile {
       low = high = 500 * Math.round((floorFeet + ceilingFeet) / 1_000.0);
     }
     if (asFlightLevels) {
-      return LevelText.nearestLevels((double) low, (double) high).replace("–FL", "–");
+      double floor = floorFeet <= 0 && high > 0 ? -500 : (double) low;
+      return LevelText.nearestLevels(floor, (double) high).replaceFirst("(\\d)–FL", "$1–");
     }
     return (low == high ? "" : low + "–") + high + " ft";
   }

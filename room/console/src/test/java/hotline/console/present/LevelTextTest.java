@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Datum;
 import hotline.api.view.FlightViews.Band;
+import hotline.console.sideview.OutlookProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LevelTextTest {
+  @ParameterizedTest
+  @CsvSource({"-200, GND–FL160", "0, GND–FL160", "400, FL005–160"})
+  void meetingThatReachesTheGroundBeginsAtGnd(long floorFeet, String expected) {
+    assertThat(OutlookProfile.levelsOf(floorFeet, 16_000, true)).isEqualTo(expected);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "-1632, 22000, GND–FL220",

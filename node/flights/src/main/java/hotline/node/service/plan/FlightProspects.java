@@ -256,7 +256,11 @@ final class FlightProspects {
     return contacts.map(each -> each.finding().source()).collect(Collectors.toSet());
   }
 
-  /** Returns the flight after a possible move, with what it meets there. */
+  /**
+   * Returns the flight after a possible move, with what it meets there.
+   *
+   * @param changed the legs after a change in flight, or null for a move
+   */
   Picture pictureAfter(Displacement move, @Nullable EnteredSortie changed) {
     FlightAirspace moved = after(move).orElseThrow();
     long delayUs = flight.flown().delayUs();
@@ -281,7 +285,9 @@ final class FlightProspects {
                 OutlookShapes.obstacleOf(
                     each.getValue(),
                     collector.nameOf(each.getKey()),
-                    partialMoves.staysArranged(each.getKey(), move, moved)))
+                    changed == null
+                        ? partialMoves.staysArranged(each.getKey(), move, moved)
+                        : partialMoves.staysArrangedAfterChange(each.getKey(), moved)))
             .toList());
   }
 }

@@ -108,6 +108,13 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
                 .isPresent());
   }
 
+  /** Returns whether a conflict is arranged after a change in flight. */
+  boolean staysArrangedAfterChange(Source other, FlightAirspace changed) {
+    return isArranged(other)
+        && collector.arranged().brokenBy(flight.ref().entity(), changed).stream()
+            .noneMatch(each -> each.otherFlight().equals(other.flight().entity()));
+  }
+
   private static FlownFlight routeOf(FlownFlight broad) {
     return broad.with(FlightAirspace.exact(broad.airspace().flown()));
   }
