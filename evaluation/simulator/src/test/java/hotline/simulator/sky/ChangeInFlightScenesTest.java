@@ -203,6 +203,9 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     var _ = make(new ChangeInFlight(hawk, FlightChange.RETURN));
 
     assertThat(phrase()).startsWith("HAWK1, proceed direct to").doesNotContain("hold");
+
+    var _ = make(stay(10));
+    assertThat(phrase()).containsPattern("^HAWK1, hold at .*, proceed direct to");
   }
 
   @Test
@@ -214,6 +217,10 @@ class ChangeInFlightScenesTest extends CrossingScenes {
 
     assertThat(scene.north.api().guidance().pilotInstructions()).hasSize(1);
     assertThat(phrase()).contains("flight level 200").doesNotContain("flight level 230");
+
+    var _ = make(stay(10));
+    assertThat(scene.north.api().guidance().pilotInstructions())
+        .noneMatch(each -> String.valueOf(each.phrase()).contains("flight level 230"));
   }
 
   @Test

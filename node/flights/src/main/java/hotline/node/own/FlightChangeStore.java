@@ -5,6 +5,7 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +63,12 @@ public final class FlightChangeStore {
           ? Optional.empty()
           : Optional.of(
               new Instruction(FlightChange.LEVEL, fromUs, level, climbs, "", 0, false, null, null));
+    }
+
+    boolean followsStayOf(Instruction other) {
+      return (change == FlightChange.RETURN || change == FlightChange.DIVERT)
+          && other.change == FlightChange.STAY
+          && !other.place.equals(place);
     }
 
     Instruction withoutDirection() {
@@ -135,10 +141,12 @@ public final class FlightChangeStore {
       // The plan assumes a level that the pilot may never have been given, so the aircraft may
       // have to climb where the plan descends.
       boolean isLevelUntold = untold.stream().anyMatch(each -> !each.level().isEmpty());
-      return Stream.concat(
-              untold.stream().flatMap(each -> each.remainderAfter(next, nowUs).stream()),
-              Stream.of(isLevelUntold ? next.withoutDirection() : next))
-          .toList();
+      List<Instruction> all = new ArrayList<>();
+      untold.forEach(each -> each.remainderAfter(next, nowUs).ifPresent(all::add));
+      // A stay that is lengthened after a return or a diversion is flown before that leg.
+      int index = (int) all.stream().takeWhile(each -> !each.followsStayOf(next)).count();
+      all.add(index, isLevelUntold ? next.withoutDirection() : next);
+      return List.copyOf(all);
     }
   }
 

@@ -1,18 +1,14 @@
 package hotline.node.service.guidance;
 
 import hotline.alarms.TitleNames;
-import hotline.api.view.EnteredSortie.Kind;
-import hotline.api.view.EnteredSortie.Leg;
 import hotline.node.base.Micros;
 import hotline.node.own.FlightChangeStore.Instruction;
 import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.text.Sentence;
-import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Words the changes in flight for a pilot, and for the officer who checks them. */
@@ -30,38 +26,6 @@ public final class ChangePhrases {
   /** Returns a change as it is read out. */
   static Sentence speak(Instruction change) {
     return describe(change, AmendmentWording::speak);
-  }
-
-  /** Returns the part of a change that still holds after an amendment of the sortie's legs. */
-  static Optional<Instruction> remainderAfterAmendment(
-      Instruction change, List<Leg> before, List<Leg> after) {
-    List<Leg> stayBefore = before.stream().filter(each -> isStayOf(change, each)).toList();
-    List<Leg> stayAfter = after.stream().filter(each -> isStayOf(change, each)).toList();
-    boolean endsAnew =
-        !stayBefore.isEmpty()
-            && (stayAfter.isEmpty()
-                || Duration.between(
-                            stayBefore.getLast().span().end(), stayAfter.getLast().span().end())
-                        .toMinutes()
-                    != 0);
-    if (endsAnew || (hasPlace(before, change.place()) && !hasPlace(after, change.place()))) {
-      return levelsOf(before).equals(levelsOf(after))
-          ? change.levelFrom(change.atUs())
-          : Optional.empty();
-    }
-    return levelsOf(before).equals(levelsOf(after)) ? Optional.of(change) : change.withoutLevel();
-  }
-
-  private static boolean isStayOf(Instruction change, Leg leg) {
-    return leg.kind() != Kind.TRANSIT && leg.place().equals(change.stay());
-  }
-
-  private static boolean hasPlace(List<Leg> legs, String place) {
-    return legs.stream().anyMatch(each -> each.place().equals(place));
-  }
-
-  private static List<String> levelsOf(List<Leg> legs) {
-    return legs.stream().map(Leg::level).toList();
   }
 
   private static Sentence describe(Instruction change, Function<String, Sentence> levels) {

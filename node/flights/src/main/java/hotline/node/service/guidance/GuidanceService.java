@@ -8,8 +8,6 @@ import hotline.api.query.GuidanceApi;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.BroadViews;
-import hotline.api.view.EnteredFlight;
-import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
@@ -32,6 +30,7 @@ import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
+import hotline.node.service.notice.UntoldChanges;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -204,7 +203,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             findLive(entity)
                 .filter(_ -> !made.untold().isEmpty())
                 .ifPresent(flight -> {
-                  List<FlightChangeStore.Instruction> untold = stillValid(made, flight);
+                  List<FlightChangeStore.Instruction> untold =
+                      UntoldChanges.stillValid(made, flight, notices).untold();
                   if (untold.isEmpty()) {
                     return;
                   }
@@ -226,30 +226,6 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                                       Stream.of(name), untold.stream().map(ChangePhrases::speak))
                                   .toList())));
                 }));
-  }
-
-  /**
-   * Returns the untold changes without the parts that a later amendment has replaced. That
-   * amendment has an instruction of its own.
-   */
-  private List<FlightChangeStore.Instruction> stillValid(
-      FlightChangeStore.Changes made, Notice flight) {
-    if (flight.version() <= made.version()) {
-      return made.untold();
-    }
-    List<EnteredSortie.Leg> before = legsOf(new NoticeRef(flight.entity(), made.version()));
-    List<EnteredSortie.Leg> after = legsOf(flight.versionRef());
-    return made.untold().stream()
-        .flatMap(each -> ChangePhrases.remainderAfterAmendment(each, before, after).stream())
-        .toList();
-  }
-
-  private List<EnteredSortie.Leg> legsOf(NoticeRef version) {
-    return notices
-        .plannedFlight(version)
-        .map(EnteredFlight::sortie)
-        .map(EnteredSortie::legs)
-        .orElse(List.of());
   }
 
   /**

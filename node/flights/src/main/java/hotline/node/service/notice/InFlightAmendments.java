@@ -279,7 +279,11 @@ public final class InFlightAmendments {
       }
       store
           .flightChanges()
-          .update(id, it -> it.followedBy(option.instruction, ref.version(), nowUs));
+          .update(
+              id,
+              it ->
+                  UntoldChanges.stillValid(it, flight, notices)
+                      .followedBy(option.instruction, ref.version(), nowUs));
       if (!option.amends) {
         return Reply.ok(Sentence.of("change.stored"));
       }
