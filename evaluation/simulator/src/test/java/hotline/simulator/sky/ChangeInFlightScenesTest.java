@@ -209,6 +209,20 @@ class ChangeInFlightScenesTest extends CrossingScenes {
   }
 
   @Test
+  void levelOfATransitCanBeChangedTwiceAtOnce() {
+    launch(
+        sortie(
+            "%s [take off 500 ft, 120 kt, rate 3000 ft/min] to %s [FL150]"
+                .formatted(BASE, SceneArea.place(0, 200).typedPlace())));
+
+    var _ = make(level("FL170"));
+    var _ = make(level("FL190"));
+
+    assertThat(legs().getLast().level()).isEqualTo("FL190");
+    assertThat(phrase()).contains("flight level 190").doesNotContain("flight level 170");
+  }
+
+  @Test
   void amendmentReplacesAnUntoldChangeOfLevel() {
     launch(patrol("FL150"));
     var _ = make(level("FL230"));

@@ -386,6 +386,13 @@ final class SortieChange {
     if (flownUs < PART_MIN_US) {
       return index;
     }
+    // The rest would be too short for a leg, as it is when one change follows another at once.
+    if (step.kind() == Kind.TRANSIT
+        && step.durationUs() - flownUs < PART_MIN_US
+        && index + 1 < steps.size()
+        && steps.get(index + 1).kind() == Kind.TRANSIT) {
+      return index + 1;
+    }
     if (step.kind() == Kind.STAY) {
       steps.set(index, step.lasting(Math.max(PART_MIN_US, step.durationUs() - flownUs)));
       steps.add(index, step.lasting(flownUs));
