@@ -1,6 +1,6 @@
 <%-- One flight on the board, in one line. The name of this party's flight selects it. --%>
 @import hotline.api.request.Right
-@import hotline.console.board.Lane
+@import hotline.console.board.BoardLane
 @import hotline.console.conflict.ConflictText
 @import hotline.console.notice.FlightBoard
 @import hotline.console.notice.NoticePage
@@ -13,7 +13,7 @@
 !{var flight = row.flight();}
 !{var notice = row.notice();}
 !{boolean over = NoticePage.isOver(page, notice);}
-!{var lane = Lane.of(axis, row, hotline.console.board.SelectedFlight.explainsNumbers(board, row));}
+!{var lane = BoardLane.of(axis, row, hotline.console.board.SelectedFlight.explainsNumbers(board, row));}
 !{String remark = row.remark(page);}
 !{var caption = remark.isEmpty() ? null : lane.place(remark).orElse(null);}
 <tr id="flight-${notice.entity()}" class="${over ? "past" : null}" aria-current="${row.isSelected() ? "true" : null}">

@@ -1,11 +1,11 @@
 <%-- One flight on the time axis. The row says the same in words for a screen reader. --%>
-@import hotline.console.board.Lane
+@import hotline.console.board.BoardLane
 @import hotline.console.notice.FlightObstacles.Kind
 @import static hotline.console.sideview.SideChart.percent
-@param Lane lane
+@param BoardLane lane
 @param String colour
-@param Lane.Caption remark = null
-@param Lane.Period before = null
+@param BoardLane.Caption remark = null
+@param BoardLane.Period before = null
 !{var axis = lane.axis();}
 <svg class="lane trace ${colour}" aria-hidden="true">
   @for(var tick : axis.ticks())<line x1="${percent(tick.position())}" x2="${percent(tick.position())}" y2="100%"/>@endfor

@@ -2,7 +2,7 @@
 @import hotline.api.request.PlanRequest
 @import hotline.api.view.ConflictName
 @import hotline.api.view.PlanViews
-@import hotline.console.board.Lane
+@import hotline.console.board.BoardLane
 @import hotline.console.notice.BroadText
 @import hotline.console.page.Format
 @import hotline.console.present.FlightText
@@ -47,7 +47,7 @@
           <tr>
             <th scope="row"><a href="/flights?select=flight:${entity}#flight-${entity}">${Format.isolateWrappableValue(row.flight().name())}</a></th>
             @template.lane.route(page, row.flight())
-            <td class="when">@template.lane.lane(Lane.of(section.axis(), row), page.partyStyleCode(row.notice().party()))</td>
+            <td class="when">@template.lane.lane(BoardLane.of(section.axis(), row), page.partyStyleCode(row.notice().party()))</td>
             <td class="more">
               ${row.flight().times()}
               @for(var conflict : rows.remainingOf(row))

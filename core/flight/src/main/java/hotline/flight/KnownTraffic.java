@@ -304,15 +304,15 @@ public final class KnownTraffic {
     }
 
     /** Returns the contacts of the unmoved flight with volumes, and so none with held airspace. */
-    public List<Encounter> encounters() {
-      List<Encounter> found = new ArrayList<>();
+    public List<RegionContact> encounters() {
+      List<RegionContact> found = new ArrayList<>();
       overlaps.forEach((finding, all) -> {
         for (Overlap each : all) {
-          Encounter.Regions regions = each.regions();
+          RegionContact.Regions regions = each.regions();
           if (regions != null) {
             each.conflictAt(finding.ownTiming, finding.otherTiming)
                 .filter(times -> times.endUs() > nowUs)
-                .ifPresent(times -> found.add(new Encounter(finding, times, regions)));
+                .ifPresent(times -> found.add(new RegionContact(finding, times, regions)));
           }
         }
       });

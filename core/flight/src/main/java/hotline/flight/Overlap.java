@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param regions null if the other side is held airspace, which has no volumes
  */
-record Overlap(TimeInterval own, TimeInterval other, Encounter.@Nullable Regions regions) {
+record Overlap(TimeInterval own, TimeInterval other, RegionContact.@Nullable Regions regions) {
   /**
    * Returns the overlaps of two sets of volumes.
    *
@@ -40,7 +40,7 @@ record Overlap(TimeInterval own, TimeInterval other, Encounter.@Nullable Regions
     for (ProtectedVolume.Part ours : own.protectedBy(applied).parts()) {
       for (ProtectedVolume.Part theirs : other.protectedBy(applied).parts()) {
         if (ours.overlapsVertically(theirs, 0) && ours.overlapsHorizontally(theirs)) {
-          var regions = new Encounter.Regions(own, ours, other, theirs);
+          var regions = new RegionContact.Regions(own, ours, other, theirs);
           found.add(new Overlap(ours.times(), theirs.times(), regions));
         }
       }

@@ -4,7 +4,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlannedMove;
 import hotline.api.view.PlanViews.RemainingConflict;
-import hotline.console.board.Lane.Period;
+import hotline.console.board.BoardLane.Period;
 import hotline.console.notice.FlightBoard.Row;
 import hotline.console.notice.FlightObstacles;
 import hotline.console.notice.FlightObstacles.Obstacle;
@@ -58,10 +58,10 @@ public final class PlanRows {
     }
 
     /** Lays out the flight after the move, with the conflicts that the move leaves. */
-    public Lane after(BoardAxis axis) {
+    public BoardLane after(BoardAxis axis) {
       if (row == null || !isCurrent()) {
         Period planned = new Period(move.start(), move.end());
-        return new Lane(axis, planned, List.of(), false, List.of(), false);
+        return new BoardLane(axis, planned, List.of(), false, List.of(), false);
       }
       int moves = move.applied() ? 0 : 1;
       Period period = periodOf(row, moves);
@@ -76,10 +76,10 @@ public final class PlanRows {
               // Where own flights meet after all moves is known only from the cautions.
               .filter(each -> move.applied() || each.kind() != FlightObstacles.Kind.OWN)
               .toList();
-      return new Lane(
+      return new BoardLane(
           axis,
           period,
-          Lane.staysOf(row.flight()).stream()
+          BoardLane.staysOf(row.flight()).stream()
               .map(stay -> stay.shifted(moves * move.seconds()))
               .toList(),
           row.hasLeft(),

@@ -6,7 +6,7 @@ import hotline.api.query.OutlookApi.Prospect;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.flight.Departure;
-import hotline.flight.Encounter;
+import hotline.flight.RegionContact;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.GridBlocks;
@@ -265,7 +265,7 @@ final class FlightProspects {
     FlightAirspace moved = after(move).orElseThrow();
     long delayUs = flight.flown().delayUs();
     List<ExactVolume> route = moved.flown().volumes();
-    Map<KnownTraffic.Source, List<Encounter>> bySource =
+    Map<KnownTraffic.Source, List<RegionContact>> bySource =
         comparisonOf(move).encounters().stream()
             .filter(each -> each.finding().kind().isObstacle())
             .sorted(Comparator.comparingLong(each -> each.times().startUs()))

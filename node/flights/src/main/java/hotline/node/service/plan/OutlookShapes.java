@@ -8,7 +8,7 @@ import hotline.airspace.TimeInterval;
 import hotline.api.query.OutlookApi.Obstacle;
 import hotline.api.query.OutlookApi.ObstacleKind;
 import hotline.api.view.EnteredSortie.Span;
-import hotline.flight.Encounter;
+import hotline.flight.RegionContact;
 import hotline.flight.FlownRoute;
 import hotline.flight.Heights;
 import hotline.flight.KnownTraffic;
@@ -61,12 +61,12 @@ final class OutlookShapes {
   }
 
   /** Describes one flight or keep-out by its encounters, of which there must be at least one. */
-  static Obstacle obstacleOf(List<Encounter> encounters, Sentence name, boolean isArranged) {
-    List<Encounter> byTime =
+  static Obstacle obstacleOf(List<RegionContact> encounters, Sentence name, boolean isArranged) {
+    List<RegionContact> byTime =
         encounters.stream().sorted(Comparator.comparingLong(it -> it.times().startUs())).toList();
     List<Span> periods = new ArrayList<>();
     int inFirstPeriod = 0;
-    for (Encounter each : byTime) {
+    for (RegionContact each : byTime) {
       Span next = sharedSpanOf(each);
       boolean joins =
           !periods.isEmpty() && !next.start().isAfter(periods.getLast().end().plus(PAUSE_MAX));
@@ -90,7 +90,7 @@ final class OutlookShapes {
         joined(byTime.stream().map(each -> spanOf(each.times(), each.other().heights()))),
         NoticeService.toVolumeViews(
             byTime.stream()
-                .map(Encounter::other)
+                .map(RegionContact::other)
                 .distinct()
                 .limit(VOLUMES_MAX)
                 .map(each -> new ExactVolume(each, null))
@@ -99,7 +99,7 @@ final class OutlookShapes {
   }
 
   /** Returns the heights of the flight that are within, or else nearest to, those of the other. */
-  private static Span sharedSpanOf(Encounter encounter) {
+  private static Span sharedSpanOf(RegionContact encounter) {
     Span own = spanOf(encounter.times(), encounter.own().heights());
     Span other = spanOf(encounter.times(), encounter.other().heights());
     return new Span(

@@ -1,6 +1,6 @@
 package hotline.node.service.plan;
 
-import hotline.flight.Encounter;
+import hotline.flight.RegionContact;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -38,10 +38,10 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
 
   /**
    * How long a finding lasts, the greatest height that the two regions share, and the least {@link
-   * Encounter#separationShare}.
+   * RegionContact#separationShare}.
    */
   private record Exposure(long durationUs, long endUs, long depthFeet, double separationShare) {
-    static Exposure of(Encounter it) {
+    static Exposure of(RegionContact it) {
       return new Exposure(
           it.times().endUs() - it.times().startUs(),
           it.times().endUs(),
@@ -150,7 +150,7 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
 
   private Map<Finding, Exposure> exposuresOf(FlownFlight variant) {
     Map<Finding, Exposure> exposures = new LinkedHashMap<>();
-    List<Encounter> encounters =
+    List<RegionContact> encounters =
         traffic.compare(variant, 0, each -> each.kind().isObstacle()).encounters();
     encounters.stream()
         .sorted(Comparator.comparingLong(each -> each.times().startUs()))

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param hasLeft whether the part before the present has been flown, and is therefore grey
  * @param showsTimes whether the start and the end are written beside the bar
  */
-public record Lane(
+public record BoardLane(
     BoardAxis axis,
     Period flight,
     List<Period> stays,
@@ -52,13 +52,13 @@ public record Lane(
   }
 
   /** Lays out a row whose conflicts have no numbers. */
-  public static Lane of(BoardAxis axis, Row row) {
+  public static BoardLane of(BoardAxis axis, Row row) {
     return of(axis, row, false);
   }
 
   /** Lays out a row of the board. */
-  public static Lane of(BoardAxis axis, Row row, boolean isNumbered) {
-    return new Lane(
+  public static BoardLane of(BoardAxis axis, Row row, boolean isNumbered) {
+    return new BoardLane(
         axis,
         new Period(row.start(), row.flight().end()),
         staysOf(row.flight()),

@@ -12,7 +12,7 @@ import hotline.flight.KnownTraffic.Finding;
 import java.util.stream.LongStream;
 
 /** One period of a finding, together with the two protected regions that overlap in it. */
-public record Encounter(Finding finding, TimeInterval times, Regions regions) {
+public record RegionContact(Finding finding, TimeInterval times, Regions regions) {
   /** A part of the checked flight's volume, and the part of another volume that it overlaps. */
   public record Regions(DeclaredVolume own, Part ownPart, DeclaredVolume other, Part otherPart) {}
 
