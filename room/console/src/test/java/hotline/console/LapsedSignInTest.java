@@ -152,6 +152,7 @@ class LapsedSignInTest {
 
   @Test
   void unavailableActionRemainsOnItsCardAndSaysWhy() {
+    line.nextTakeOffs.put(line.conflicts.getFirst().ownEntity(), Samples.NOW.plusSeconds(300));
     var form = Map.of("post", List.of("ops"));
     var _ =
         console.renderPage(

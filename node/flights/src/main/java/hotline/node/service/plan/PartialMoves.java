@@ -1,6 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.flight.RegionContact;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -8,6 +7,7 @@ import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.KnownTraffic.Source;
 import hotline.flight.OwnPair;
+import hotline.flight.RegionContact;
 import hotline.node.service.notice.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
