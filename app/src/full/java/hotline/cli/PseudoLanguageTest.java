@@ -46,7 +46,7 @@ class PseudoLanguageTest {
   /** Words that need no translation: names of towns or chosen by the parties, and units. */
   private static final Set<String> EXEMPT_WORDS =
       Set.of(
-          "hotline north south east zurich dornbirn duty delegate patrol transit root english ft kt km mm en ru ar tr qps"
+          "hotline north south east zurich dornbirn oberriet duty delegate patrol transit root english ft kt km mm en ru ar tr qps"
               .split(" "));
 
   /** Maps each untranslated word to the place where it was first found. */

@@ -11,6 +11,7 @@ import hotline.console.conflict.ConflictText;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the air picture: its labels, the shared selection, the time bar and the layers. */
@@ -51,6 +52,12 @@ class AirPictureBrowserTest extends BrowserTest {
         });
       }
       """;
+
+  /** Lets the sample conflict have a card, by which the map is framed. */
+  @BeforeEach
+  void makeTheConflictUrgent() {
+    line.nextTakeOffs.put(line.conflicts.getFirst().otherEntity(), Samples.NOW.plusSeconds(300));
+  }
 
   private Page openPicture() {
     Page page = openConsole(true, ColorScheme.DARK);

@@ -313,7 +313,12 @@ public record IncidentTimeline(
     var keepOut = message.understood().keepOut();
     String content =
         keepOut == null
-            ? text.freeText()
+            ? message.understood().notes().stream()
+                // The signed text of an arrangement is English, and this note translates it.
+                .filter(note -> note.key().startsWith("arrangement."))
+                .findFirst()
+                .map(note -> page.localise(note).toPlainText())
+                .orElseGet(text::freeText)
             : page.localise(FamiliarNotation.of(keepOut.words())).toPlainText();
     String flights =
         message.notices().stream()

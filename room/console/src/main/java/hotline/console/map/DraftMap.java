@@ -33,10 +33,8 @@ public record DraftMap(PageContext page, NoticePreview preview) {
       figure.addBlocks(broad.blocks(), broad.flight().privateVolumes());
     }
     for (FlightViews.Conflict conflict : conflicts()) {
-      // A possible conflict can be anywhere in the other flight's cells.
       page.findNotice(conflict.otherEntity())
-          .ifPresent(
-              conflict.certainty() == Certainty.EXACT ? figure::addNeighbour : figure::addFlight);
+          .ifPresent(each -> figure.addNeighbour(each, conflict.certainty() == Certainty.EXACT));
       if (conflict.place() != null) {
         figure.addMarker("conflict", "", MapData.toLatLng(conflict.place()));
       }

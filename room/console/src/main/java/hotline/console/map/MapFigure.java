@@ -4,6 +4,7 @@ import static hotline.console.map.MapData.displayText;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.view.FlightViews;
+import hotline.console.page.Format;
 import hotline.console.page.PageContext;
 import hotline.console.present.FlightText;
 import java.util.ArrayList;
@@ -83,9 +84,20 @@ final class MapFigure {
     }
   }
 
-  /** Adds a flight that a draft is known to meet: one faint outline of its known volumes. */
-  void addNeighbour(FlightViews.Notice flight) {
-    add(flight, true, "cells", false, Outlines.exactOutlines(flight), List.of());
+  /**
+   * Adds a flight that a draft meets, as one faint outline with its period in the label.
+   *
+   * @param isExact whether the conflict is in its known volumes, and not just anywhere in its cells
+   */
+  void addNeighbour(FlightViews.Notice flight, boolean isExact) {
+    List<List<Long>> cells = Outlines.coarseOutlines(flight);
+    List<List<Long>> rings = isExact || cells.isEmpty() ? Outlines.exactOutlines(flight) : cells;
+    FlightText text = FlightText.of(page, flight);
+    String facts =
+        displayText(text.levelsText(), Format.periodText(text.start(), text.end(), page.now()));
+    if (!rings.isEmpty()) {
+      items.add(toItem(flight, "cells", false, rings, List.of()).labelled(flight, facts));
+    }
   }
 
   /** Adds outlines without a label, in the colour of a party. */

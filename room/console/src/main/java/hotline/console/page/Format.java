@@ -6,6 +6,7 @@ import hotline.alarms.TitleNames;
 import hotline.api.input.Distances;
 import hotline.api.view.FlightViews;
 import hotline.text.Sentence;
+import java.text.Bidi;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -162,9 +163,14 @@ public final class Format {
     return String.format(Locale.ROOT, "%.1f", milliseconds / 1e3);
   }
 
-  /** Formats the elapsed time, as in {@code +43 s}. */
+  /**
+   * Formats the elapsed time, as in {@code +43 s}. The sign is left of its number in any script.
+   */
   public static String elapsedTimer(Instant since, Instant now) {
-    return "+" + timerText(Duration.between(since, now));
+    String text = "+" + timerText(Duration.between(since, now));
+    return Bidi.requiresBidi(text.toCharArray(), 0, text.length())
+        ? text.replaceFirst("^\\+\\d+", "\u2066$0\u2069")
+        : text;
   }
 
   /** Formats the remaining time, as in {@code 4 min}. */

@@ -43,6 +43,14 @@ export const timerText = (seconds) =>
  */
 const withoutIsolates = (text) => text.replace(/[\u2066\u2069]/g, "");
 
+/**
+ * Marks a time as elapsed. The sign is left of its number in any script.
+ *
+ * @param {string} text
+ */
+const withSign = (text) =>
+  document.dir === "rtl" ? text.replace(/^\d*/, "\u2066+$&\u2069") : `+${text}`;
+
 /** Advances the clock and the timers. On a replayed page, only the timers of the alarms run. */
 export function showTime() {
   writeText(document.querySelector(".clock time"), clockText());
@@ -56,6 +64,6 @@ export function showTime() {
     if (seconds >= TIMER_SECONDS_MAX) continue;
     const text = timerText(seconds);
     const left = timer.hasAttribute("data-in") ? hotlineText("script.timer.in", text) : text;
-    writeText(timer, withoutIsolates(leftMs > 0 ? left : `+${text}`));
+    writeText(timer, leftMs > 0 ? withoutIsolates(left) : withSign(withoutIsolates(text)));
   }
 }
