@@ -219,6 +219,8 @@ class PseudoLanguageTest {
             .replaceAll("(?s)<article class=\"(guide|card)\" lang=\"en\".*?</article>", "")
             .replaceAll("(?s)<details class=\"codes\".*?</details>", "")
             .replaceAll("&#?\\w+;|\\{\\w+}|Test line|\\.stick|LIFTED: [^<]*|NAME = [^<]*", " ")
+            // The signed wording of an arrangement is shown as it is, and marked as English.
+            .replaceAll("(?<=<span lang=\"en\">)<bdi[^>]*>ARRANGEMENT[^<]*", "")
             // These keywords of the clause on shared positions are typed alike in every language.
             .replaceAll("3000 ft = pause|“(always|pause|continue)”", " ")
             // The node signs the title and account of an incident that it opens from a message.

@@ -62,7 +62,9 @@
       @template.record.box(page.text("paper.levels"), levels, "FL ___ – FL ___")
       @template.record.box(page.text("paper.position"), message.map(MessagingViews.Message::place).map(place -> PlaceName.withCoordinates(page, place)),
         blank = "N / S __ ° __ . _ ′   E / W ___ ° __ . _ ′", css = "w12")
-      @template.record.box(page.text("paper.text"), message.map(each -> new MessageText(page, each).textWithoutDetailsNote()).map(Format::userText),
+      !{var words = message.map(each -> new MessageText(page, each).textWithoutDetailsNote());}
+      !{gg.jte.Content marked = @`<span lang="${message.orElseThrow().language()}">${Format.userText(words.orElseThrow())}</span>`;}
+      @template.record.box(page.text("paper.text"), words.map(_ -> marked),
         css = "w12 tall")
     </div>
     <h2>${page.text("paper.answer")}</h2>
