@@ -46,8 +46,13 @@ class ArrangementWithOlderReleaseTest {
       SiteVisitor officer = current.visit("south");
       assertThat(officer.signIn("duty")).isTrue();
       assertThat(officer.get("/messages").body())
-          .contains("Ask East to move", "/arrange/" + reference, "await your answer: 1")
+          .contains("await your answer: 1")
           .doesNotContain("No messages yet");
+      // A conflict in two days has no card, so its buttons are beside its side view.
+      String selection =
+          conflict.get("ownEntity").asString() + "." + conflict.get("otherEntity").asString();
+      assertThat(officer.get("/?view=map&select=conflict:" + selection).body())
+          .contains("Ask East to move", "/arrange/" + reference);
       assertThat(officer.get("/arrange/" + reference).body())
           .contains("name=\"ownLevel\"", "name=\"ownTime\"", "name=\"words\"");
 
