@@ -52,10 +52,7 @@ public record RegionContact(Finding finding, TimeInterval times, Regions regions
         .distinct()
         .boxed()
         .flatMap(us -> FlightPath.closestApproach(own.shifted(us, 0), other, minima).stream())
-        .map(pass ->
-            Math.max(
-                (double) pass.horizontalMm() / minima.horizontalMm(),
-                (double) pass.verticalFeet() / minima.verticalFeet()))
+        .map(pass -> minima.share((double) pass.horizontalMm(), (double) pass.verticalFeet()))
         .reduce(1.0, Math::min);
   }
 
