@@ -150,7 +150,7 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
     return !isCovered && x >= room && x <= 100 - room;
   }
 
-  /** Returns a time beside a bar, or its date if it is more than half a day from the axis. */
+  /** Formats the label at the end of a bar: a time, or a date if it is over 12 h off the axis. */
   String describe(Instant at) {
     Duration near = Duration.ofHours(12);
     boolean isNear = at.isAfter(start.minus(near)) && at.isBefore(end.plus(near));

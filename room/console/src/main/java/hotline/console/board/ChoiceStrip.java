@@ -33,7 +33,7 @@ public final class ChoiceStrip {
 
   private ChoiceStrip() {}
 
-  /** Returns the parts. The chosen move forms a part of its own, so that it shows its number. */
+  /** Merges equal neighbours into cells. The chosen move keeps its own, which shows its count. */
   public static List<Part> partsOf(List<Prospect> choices, SuggestedMove chosen) {
     List<Part> parts = new ArrayList<>();
     int most = choices.stream().mapToInt(Prospect::conflicts).reduce(SHADES_MAX, Math::max);

@@ -193,7 +193,7 @@ public final class ImportTable {
     return summary().flatMap(sheet -> ImportPage.undismissedColumns(sheet).stream()).toList();
   }
 
-  /** Returns whether questions keep every row of a spreadsheet from being read. */
+  /** Returns whether a question about the whole sheet must be answered before any row is read. */
   public boolean isBlocked() {
     return isSpreadsheet() && !fileQuestions().isEmpty() && !hasChoice();
   }

@@ -183,8 +183,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                   }
                 }));
     addChangesInFlight(instructions);
-    // The latest comes first, because its pilot is waiting. The times must not change while
-    // sorting.
+    // The newest instruction comes first, because its pilot is waiting for it. The sort keys are
+    // computed beforehand, so that they cannot change during the sort.
     Map<String, Long> madeAtUsById = new HashMap<>();
     instructions.forEach(each -> madeAtUsById.put(each.id(), madeAtUs(each)));
     instructions.sort(
