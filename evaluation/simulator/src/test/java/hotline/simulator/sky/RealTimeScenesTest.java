@@ -52,6 +52,7 @@ class RealTimeScenesTest extends CrossingScenes {
     if (isChecked) {
       var _ = ready(scene.north, hawk);
     }
+    scene.restartNorth();
     activate(hawk);
     scene.restartNorth();
     scene.playUntil(700);

@@ -83,7 +83,6 @@ public final class TakeOffList implements TakeOffApi {
 
   /** Shows an answer on every screen, in place of any earlier one for the flight. */
   public void show(NoticeRef flight, TakeOffAnswer answer) {
-    notices.takeOffTimes().onChecked(flight.entity());
     show(flight, answer, TakeOffStage.CHECKED);
   }
 

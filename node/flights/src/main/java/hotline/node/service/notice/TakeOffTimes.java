@@ -7,7 +7,6 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
-import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.TakeOffTimeStore.TakeOffTime;
@@ -16,10 +15,10 @@ import hotline.node.service.common.ViewContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Knows when this party's flights have taken off. The time is that of the option that an officer
@@ -28,18 +27,14 @@ import java.util.OptionalLong;
  * an officer can change the time. This class sends nothing, and is thread-safe.
  */
 public final class TakeOffTimes {
+  private static final Logger LOG = LoggerFactory.getLogger(TakeOffTimes.class);
+
   /** A route that begins farther than this from the place of the take-off begins in the air. */
   private static final long SAME_ORIGIN_MAX_MM = 10 * 1_852_000L;
-
-  private static final int CHECKED_FLIGHTS_MAX = 1_000;
 
   private final ViewContext context;
   private final PrivateStore store;
   private final Activations activations;
-
-  /** The flights whose first take-off has been checked, so that they were still on the ground. */
-  private final Map<EntityId, Boolean> checked =
-      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CHECKED_FLIGHTS_MAX));
 
   TakeOffTimes(ViewContext context, PrivateStore store, FlightHistory history) {
     this.context = context;
@@ -99,23 +94,37 @@ public final class TakeOffTimes {
 
   /**
    * A report is no take-off for a broad flight. Neither is it for one that was declared after its
-   * departure, unless an officer has since checked its take-off.
+   * departure, unless an officer has since said that it is on the ground.
    */
   private Optional<TakeOffTime> ofReport(Notice flight, long version, long atUs)
       throws IOException {
     FlightAirspace reported = store.ownAirspace(new NoticeRef(flight.entity(), version));
     return reported.isBroad()
             || reported.declared().isEmpty()
-            || (!checked.containsKey(flight.entity())
-                && activations.reportsOf(flight).declaredUs()
-                    >= reported.flown().startUs() + Activations.DEPARTURE_MARGIN_US)
+            || seemsDeclaredInAir(flight, reported)
         ? Optional.empty()
         : Optional.of(new TakeOffTime(atUs, reported.flown().origin(), false));
   }
 
-  /** Notes that an officer has pressed <i>Ready</i> for a flight. */
-  void onChecked(EntityId flight) {
-    checked.put(flight, true);
+  private boolean seemsDeclaredInAir(Notice flight, FlightAirspace airspace) throws IOException {
+    return store.takeOffTimes().find(flight.entity()).isEmpty()
+        && activations.reportsOf(flight).declaredUs()
+            >= airspace.flown().startUs() + Activations.DEPARTURE_MARGIN_US;
+  }
+
+  /**
+   * Notes that an officer has pressed <i>Ready</i> for a flight. This shows that it is on the
+   * ground, even if it was declared after its departure. A failure of the disk is only logged,
+   * because the officer still needs the answer.
+   */
+  public void onChecked(Notice flight, FlightAirspace airspace) {
+    try {
+      if (!airspace.isBroad() && seemsDeclaredInAir(flight, airspace)) {
+        state(flight.entity(), airspace.flown(), OptionalLong.empty());
+      }
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("cannot store that a flight is on the ground");
+    }
   }
 
   /** Stores the take-off of a flight that is about to be reported as flying for the first time. */

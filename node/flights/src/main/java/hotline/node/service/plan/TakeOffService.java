@@ -146,6 +146,7 @@ public final class TakeOffService implements Closeable {
   private TakeOffAnswer answer(TakeOffSurvey survey) {
     NoticeRef flight = survey.flight.versionRef();
     removeReminderIfDue(survey);
+    notices.takeOffTimes().onChecked(survey.flight, survey.departure.airspace());
     try {
       if (!survey.now.airspace().isBroad()) {
         list.show(flight, answers.preliminary(survey));
