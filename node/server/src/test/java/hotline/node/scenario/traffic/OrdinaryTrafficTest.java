@@ -196,6 +196,9 @@ class OrdinaryTrafficTest {
     assertSucceeded(
         party.submit(new TrafficRequest.FlownBy(flight, null, track.aircraft(), null, null)));
     assertSucceeded(party.submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)));
+    // The node's clock does not follow the fast replay, so each flight is activated in advance.
+    // That is not its take-off, and the node would otherwise rightly treat it as early.
+    assertSucceeded(party.submit(new NoticeRequest.CorrectTakeOff(flight, null)));
   }
 
   private static TrackPoint snappedToLevel(TrackPoint point) {
