@@ -11,6 +11,8 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
+import hotline.api.view.SequencerState;
+import hotline.api.view.Views;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,10 +67,15 @@ final class FlownLine implements AutoCloseable {
 
   private void awaitContact() {
     for (String party : List.of(NORTH, SOUTH)) {
-      pair.waitUntil(
-          () -> api(party).line().troubles().stream().noneMatch(it -> it.code().contains("reach")),
-          party + " is in contact");
+      pair.waitUntil(() -> isInContact(api(party).line()), party + " is in contact");
     }
+  }
+
+  /** South can copy entries from a restarted host before its next probe finds that host again. */
+  private static boolean isInContact(Views.Line line) {
+    return List.of(SequencerState.RUNNING, SequencerState.REACHED)
+            .contains(line.record().sequencer())
+        && line.troubles().stream().noneMatch(it -> it.code().contains("reach"));
   }
 
   void restart(String party) throws IOException {
