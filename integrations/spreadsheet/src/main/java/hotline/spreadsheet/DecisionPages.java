@@ -24,11 +24,13 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -197,7 +199,8 @@ final class DecisionPages {
       Map<String, List<FlightViews.Conflict>> known) {
     // A refusal by the node is added to the decision, so that the counts include it.
     List<Sentence> faults = decision.faults;
-    List<Sentence> remarks = new ArrayList<>(sheetRemarks);
+    // The row and its preview both read a sortie back.
+    Set<Sentence> remarks = new LinkedHashSet<>(sheetRemarks);
     remarks.addAll(decision.notes);
     DeclaredFlight flight = decision.flight;
     List<FlightViews.Conflict> conflicts =
@@ -245,7 +248,7 @@ final class DecisionPages {
             row == null || decision.line == 0 ? List.of() : List.of(outline(row)),
             faults,
             decision.warnings,
-            remarks,
+            List.copyOf(remarks),
             new SpreadsheetViews.SpreadsheetRow(
                 decision.cell,
                 decision.ref,

@@ -272,6 +272,15 @@ class WholePlanImportTest {
   }
 
   @Test
+  void sortieInASheetIsReadBackOnce() {
+    String sheet =
+        "label,date,start,route\nONCE,TOMORROW,09:40Z,\"LSMP [take off, 300 kt] to LSZB [FL050, land]\"\n";
+    assertThat(review(sheet).items().getFirst().notes())
+        .filteredOn(note -> note.toString().contains("must climb at"))
+        .hasSize(1);
+  }
+
+  @Test
   void sheetAsksOnceAboutDistantAirportsAndNeverOnALineWithoutAnArea(@TempDir Path folder)
       throws IOException {
     String sheet =
