@@ -9,6 +9,8 @@ import hotline.api.request.TakeOffChoice;
 import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the sortie HAWK1 while its track shows it somewhere other than its plan does. */
 @GateTest
@@ -75,7 +77,27 @@ class TrackedChangeScenesTest extends CrossingScenes {
         .isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aircraftThatWasTrackedButNeverActivatedIsDivertedInTheAir(boolean isChecked) {
+    var _ = scene.aircraft("HAWK1", 0, 50).flies(0, 300, 15_000).at(60).vanishes();
+    declareSortie(NORTHBOUND, -600);
+    if (isChecked) {
+      var _ = ready(scene.north, hawk);
+    }
+    scene.playUntil(90);
+    make(divert());
+
+    assertConflict(SceneArea.circle(2).around(25, 62).between(14_500, 15_500).from(370).until(430));
+  }
+
   private void launch(String legs, int takeOffS, int untilS) {
+    declareSortie(legs, takeOffS);
+    activate(hawk);
+    scene.playUntil(untilS);
+  }
+
+  private void declareSortie(String legs, int takeOffS) {
     String text = BASE + " [take off 500 ft, 300 kt, rate 3000 ft/min] to " + legs;
     hawk =
         declare(
@@ -85,8 +107,6 @@ class TrackedChangeScenesTest extends CrossingScenes {
                     new NoticeRequest.Route(
                         List.of(text), null, null, null, at(takeOffS).toString(), null, null))
                 .build());
-    activate(hawk);
-    scene.playUntil(untilS);
   }
 
   private ChangeInFlight level() {

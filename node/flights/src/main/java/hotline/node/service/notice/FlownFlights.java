@@ -87,7 +87,8 @@ public final class FlownFlights {
   /**
    * Returns the moment at which a flight would be given a new plan, or empty if it is not in the
    * air. An activated flight is on the ground before its route begins, and once an officer has
-   * retracted its take-off.
+   * retracted its take-off. A flight that has not been activated is in the air if it has been
+   * tracked on its route.
    *
    * @param earlier the old plan, at the times at which the aircraft flies it
    */
@@ -97,7 +98,8 @@ public final class FlownFlights {
     ChangeOfPlan.Sighting sighting =
         isAirborne(flight) ? delays.sightingOf(flight.entity()).orElse(null) : null;
     boolean isRetracted =
-        store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
+        flight.state() != NoticeState.ACCEPTED
+            && store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
     return Optional.of(
             new ChangeOfPlan(
                 earlier,
