@@ -199,7 +199,7 @@ final class DecisionPages {
       Map<String, List<FlightViews.Conflict>> known) {
     // A refusal by the node is added to the decision, so that the counts include it.
     List<Sentence> faults = decision.faults;
-    // The row and its preview both read a sortie back.
+    // This is a set because the row and its preview each add the same summary of a sortie.
     Set<Sentence> remarks = new LinkedHashSet<>(sheetRemarks);
     remarks.addAll(decision.notes);
     DeclaredFlight flight = decision.flight;

@@ -29,7 +29,8 @@ public final class TakeOffTimeStore {
    *
    * @param origin where the flight's route began at that time
    * @param retracted whether an officer has said that it did not happen, or that its time is not
-   *     known. The entry remains, so that the activation in the record does not take its place
+   *     known, or has pressed <i>Ready</i> for a flight that was declared after its start. The
+   *     entry remains, so that the activation in the record does not take its place
    */
   public record TakeOffTime(long atUs, Position origin, boolean retracted) {}
 

@@ -71,7 +71,10 @@ final class FlownLine implements AutoCloseable {
     }
   }
 
-  /** South can copy entries from a restarted host before its next probe finds that host again. */
+  /**
+   * Returns whether a node reaches the host and the other party. After the host has restarted, a
+   * follower can have the whole record while it still reports the host as unreachable.
+   */
   private static boolean isInContact(Views.Line line) {
     return List.of(SequencerState.RUNNING, SequencerState.REACHED)
             .contains(line.record().sequencer())

@@ -93,8 +93,8 @@ public final class TakeOffTimes {
   }
 
   /**
-   * A report is no take-off for a broad flight. Neither is it for one that was declared after its
-   * departure, unless an officer has since said that it is on the ground.
+   * Returns the take-off that an activation implies. There is none for a broad flight, or for a
+   * flight that seems to have been in the air when it was declared.
    */
   private Optional<TakeOffTime> ofReport(Notice flight, long version, long atUs)
       throws IOException {
@@ -106,6 +106,7 @@ public final class TakeOffTimes {
         : Optional.of(new TakeOffTime(atUs, reported.flown().origin(), false));
   }
 
+  /** Returns whether a flight was declared after its start, and has no stored take-off entry. */
   private boolean seemsDeclaredInAir(Notice flight, FlightAirspace airspace) throws IOException {
     return store.takeOffTimes().find(flight.entity()).isEmpty()
         && activations.reportsOf(flight).declaredUs()
@@ -113,9 +114,10 @@ public final class TakeOffTimes {
   }
 
   /**
-   * Notes that an officer has pressed <i>Ready</i> for a flight. This shows that it is on the
-   * ground, even if it was declared after its departure. A failure of the disk is only logged,
-   * because the officer still needs the answer.
+   * Stores that a flight has not yet taken off, because an officer has pressed <i>Ready</i> for it.
+   * This is needed only for a flight that was declared after its start, whose activation would
+   * otherwise not count as its take-off. A write error is logged and not thrown, so that the
+   * officer still gets the result of the check.
    */
   public void onChecked(Notice flight, FlightAirspace airspace) {
     try {

@@ -196,8 +196,8 @@ class OrdinaryTrafficTest {
     assertSucceeded(
         party.submit(new TrafficRequest.FlownBy(flight, null, track.aircraft(), null, null)));
     assertSucceeded(party.submit(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED)));
-    // The node's clock does not follow the fast replay, so each flight is activated in advance.
-    // That is not its take-off, and the node would otherwise rightly treat it as early.
+    // The replay runs faster than the node's clock, so the flight is activated before its start.
+    // The node takes that as an early take-off, which is retracted here to prevent false alarms.
     assertSucceeded(party.submit(new NoticeRequest.CorrectTakeOff(flight, null)));
   }
 
