@@ -151,6 +151,30 @@ final class ActionPaths {
     }
   }
 
+  /** Returns climbs and descents that end halfway between two levels of {@link #actions}. */
+  List<AvoidingAction> intermediateLevels() {
+    List<AvoidingAction> all = new ArrayList<>();
+    for (int i = 1; i < actions.size(); i++) {
+      AvoidingAction nearer = actions.get(i - 1);
+      AvoidingAction further = actions.get(i);
+      if (!nearer.isTurn() && nearer.manoeuvre() == further.manoeuvre()) {
+        all.add(new AvoidingAction(nearer.manoeuvre(), (nearer.target() + further.target()) / 2));
+      }
+    }
+    return all;
+  }
+
+  /**
+   * Returns whether the first aircraft may already be flying to the level of another aircraft's
+   * climb or descent. Such a level can be too near to be among {@link #actions} any longer.
+   */
+  boolean mayBeFlyingTo(AvoidingAction level) {
+    double toGoFt = level.target() - state.heightFt();
+    return level.manoeuvre() != Manoeuvre.STOP_CLIMB_OR_DESCENT
+        && toGoFt * state.filteredClimbFps() > 0
+        && Math.abs(toGoFt) < 2 * PathGenerator.LEVEL_SPACING_FT;
+  }
+
   /** Returns whether the action turns right, or leaves the aircraft lower than it would be. */
   boolean isRightOrDown(AvoidingAction action) {
     return switch (action.manoeuvre()) {

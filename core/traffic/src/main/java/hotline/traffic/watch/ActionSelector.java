@@ -58,6 +58,13 @@ final class ActionSelector {
   private static final double KEPT_CLEARANCE = 0.7;
 
   /**
+   * The share of the largest disagreement between two nodes that they seldom exceed. In simulation,
+   * a change of level that allows for this much is safer than a turn that narrows a near miss. With
+   * a quarter, it causes more near collisions than the turn when both parties follow their advice.
+   */
+  private static final double USUAL_DISAGREEMENT = 0.5;
+
+  /**
    * A selected action.
    *
    * @param mayBeCancelled whether an action of the other aircraft could cancel its effect
@@ -151,7 +158,42 @@ final class ActionSelector {
                 .filter(each -> geometry.clearance(each, null) >= required)
                 .toList(),
             otherAlerts);
-    return descent == null ? best : new Choice(descent, false);
+    if (descent != null) {
+      return new Choice(descent, false);
+    }
+    Choice level = best == null ? null : selectLevelInsteadOf(best.action(), otherAlerts);
+    return level == null ? best : level;
+  }
+
+  /**
+   * Selects a change of level to replace a turn that {@linkplain PairGeometry#narrowsNearMiss
+   * narrows a near miss}, or returns null. The change allows only for the {@linkplain
+   * #USUAL_DISAGREEMENT usual disagreement} between the nodes, so the other aircraft may on rare
+   * occasions be sent in the same direction. Only the slower aircraft gets such a change, and no
+   * other climb or descent ends at its level, so that the two still end at different levels.
+   */
+  private @Nullable Choice selectLevelInsteadOf(
+      AvoidingAction turn, List<ActionSelector> otherAlerts) {
+    if (!turn.isTurn() || !geometry.isClearlySlower() || !geometry.narrowsNearMiss(turn)) {
+      return null;
+    }
+    double required = geometry.clearance(turn, null) + CLEARANCE_GAIN;
+    List<AvoidingAction> expected = new ArrayList<>(earlierForOther);
+    geometry
+        .picturesOfOtherNode(USUAL_DISAGREEMENT)
+        .forEach(picture -> expected.addAll(picture.possibleActions()));
+    return self.intermediateLevels().stream()
+        .filter(level ->
+            geometry.clearance(level, null) > required
+                && geometry.isHarmless(level)
+                && isCompatibleWithAll(level, expected, /* isLastResort= */ true)
+                && !couldShareLevel(level)
+                && !isBlindDescent(level)
+                && otherAlerts.stream().allMatch(each -> each.tolerates(level))
+                && !leadsIntoHazard(level))
+        .findFirst()
+        .map(level -> new Choice(level, true))
+        .orElse(null);
   }
 
   /**
@@ -329,6 +371,9 @@ final class ActionSelector {
     if (action.isTurn()) {
       return false;
     }
+    if (!geometry.hasPriority(action) && geometry.other.mayBeFlyingTo(action)) {
+      return true;
+    }
     Stream<AvoidingAction> possible =
         geometry.isOrdered()
             ? actionsToYieldTo(action, geometry.hasPriority(action)).stream()
@@ -362,10 +407,7 @@ final class ActionSelector {
     if (all == null) {
       all = new LinkedHashSet<>();
       for (PairGeometry picture : picturesOfOtherNode) {
-        all.addAll(
-            geometry.isOrdered()
-                ? picture.conventionalActions()
-                : picture.conventionalActionsInAnyOrder());
+        all.addAll(picture.possibleActions());
       }
       possibleForOther = all;
     }

@@ -33,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  *   <li>An aircraft that still has no action, or one that averts a collision poorly, gets a turn
  *       that is harmless whatever the other node advises. Only this turn may be in the opposite
  *       direction. If the other's turn could cancel it, the advice says so.
- *   <li>The two aircraft are never sent to the same level.
+ *   <li>If a late pilot's turn would narrow a near miss, the slower aircraft changes to an
+ *       intermediate level instead. This allows for a smaller difference between the pictures, and
+ *       the advice says that the other's action could cancel it.
+ *   <li>An aircraft is not sent to a level that, as far as the tracks show, the other may have been
+ *       given.
  *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
  *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations
  *       fly together} have the same one. It is kept until it becomes unsafe.

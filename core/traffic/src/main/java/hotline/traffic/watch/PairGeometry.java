@@ -72,6 +72,12 @@ final class PairGeometry {
    */
   private static final double CLEARLY_FASTER_MPS = 5;
 
+  /** Below this distance, the errors of the tracks can conceal a collision course. */
+  private static final double NEAR_MISS_DISTANCE = 0.2;
+
+  /** The share of the horizontal distance of a near miss that a turn is expected to keep. */
+  private static final double NEAR_MISS_KEPT = 0.75;
+
   /** At a lower relative speed, about 50 kt, two aircraft fly side by side and do not pass. */
   private static final double PASSING_MIN_MPS = 25;
 
@@ -125,6 +131,11 @@ final class PairGeometry {
     return isOrdered || self.state.speedMps() > other.state.speedMps() + CLEARLY_FASTER_MPS;
   }
 
+  /** Returns whether both nodes are expected to agree that {@link #self} is the slower aircraft. */
+  boolean isClearlySlower() {
+    return other.state.speedMps() > self.state.speedMps() + CLEARLY_FASTER_MPS;
+  }
+
   /**
    * Returns whether the aircraft are about to pass at nearly the same height. Hardly any change of
    * level helps so late, so this picture does not reveal which one the other node advised earlier.
@@ -157,6 +168,11 @@ final class PairGeometry {
    * direction of relative motion, or both, by as much as two nodes may disagree.
    */
   List<PairGeometry> picturesOfOtherNode() {
+    return picturesOfOtherNode(1);
+  }
+
+  /** Returns the other node's pictures for the given share of the largest disagreement. */
+  List<PairGeometry> picturesOfOtherNode(double share) {
     double across =
         Math.atan2(
             self.state.northMps() - other.state.northMps(),
@@ -165,8 +181,8 @@ final class PairGeometry {
     List<PairGeometry> all = new ArrayList<>();
     for (int side = -1; side <= 1; side++) {
       for (int up = -1; up <= 1; up++) {
-        double asideM = side * DISAGREEMENT_M;
-        double upFt = up * DISAGREEMENT_FT;
+        double asideM = side * share * DISAGREEMENT_M;
+        double upFt = up * share * DISAGREEMENT_FT;
         PathComparison displaced =
             reversed.displaced(asideM * Math.sin(across), asideM * Math.cos(across), upFt);
         all.add(new PairGeometry(/* self= */ other, /* other= */ self, displaced, upFt));
@@ -194,6 +210,11 @@ final class PairGeometry {
     List<AvoidingAction> all = new ArrayList<>(conventionalActions(true));
     all.addAll(conventionalActions(false));
     return all;
+  }
+
+  /** Returns the conventional actions that a node with this picture could select. */
+  List<AvoidingAction> possibleActions() {
+    return isOrdered ? conventionalActions() : conventionalActionsInAnyOrder();
   }
 
   /**
@@ -322,6 +343,29 @@ final class PairGeometry {
       }
     }
     return true;
+  }
+
+  /**
+   * Returns whether a turn brings a near miss horizontally closer with some response. A turn across
+   * the other aircraft's path does so if the pilot is too late to get beyond it. {@link
+   * #isHarmless} can accept such a turn, because the whole distance is near {@link #TOLERANCE}, or
+   * because a difference of heights remains that may be only an error of the tracks.
+   */
+  boolean narrowsNearMiss(AvoidingAction turn) {
+    PathComparison horizontal = comparison.horizontal();
+    for (int i : self.straightIndexes) {
+      for (int j : other.straightIndexes) {
+        SampledPath unchanged = self.unadvised.get(i);
+        SampledPath theirs = other.unadvised.get(j);
+        double kept = NEAR_MISS_KEPT * horizontal.closest(unchanged, theirs);
+        if (comparison.closest(unchanged, theirs) <= NEAR_MISS_DISTANCE
+            && self.paths(turn).get(i).stream()
+                .anyMatch(ours -> horizontal.closest(ours, theirs) < kept)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Returns the least distance, at most 1, on any likely paths if neither aircraft acts. */

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that both parties can follow their advice at once, by flying {@link FlownEncounter}s. */
 class ClosedLoopAdviceTest {
@@ -289,6 +290,39 @@ class ClosedLoopAdviceTest {
     assertThat(
             new Tally("Late", Kind.FORMATIONS, new int[] {100_340}, screen, screen).forbiddenLevels)
         .isEmpty();
+  }
+
+  /** The second advice comes when the other aircraft has already begun to climb to its level. */
+  @GateTest
+  @Test
+  void lateAdviceAvoidsTheLevelToWhichTheOtherAircraftIsClimbing() {
+    Supplier<Screen> screen = () -> Screen.COORDINATED;
+    int[] seeds = {706_598, 742_582, 746_692};
+    assertThat(new Tally("Climbing", Kind.LOW_AND_SLOW, seeds, screen, screen).forbiddenLevels)
+        .isEmpty();
+  }
+
+  /** The pilot takes 35 s, so a turn would end on the path of the other, who ignores the advice. */
+  @GateTest
+  @ParameterizedTest
+  @EnumSource(names = {"JETS", "DARK"})
+  void slowAircraftChangesLevelInsteadOfTurningIntoANearMiss(Kind kind) {
+    FlownEncounter encounter = new FlownEncounter(kind, 209_230_130);
+    assertThat(encounter.fly(Screen.BLANK, Screen.BLANK).pair().isNearCollision).isTrue();
+    Result advised = encounter.fly(Screen.COORDINATED, Screen.COORDINATED);
+    assertThat(advised.pair().isNearCollision).isFalse();
+    assertThat(advised.actions()).contains(new AvoidingAction(Manoeuvre.CLIMB, 32_500));
+  }
+
+  /** In these encounters, the two feeds disagree on which aircraft is higher. */
+  @GateTest
+  @ParameterizedTest
+  @ValueSource(ints = {3_109_253, 3_111_044, 3_193_185, 3_462_716})
+  void slowAircraftKeepsItsTurnIfTheOtherMayChangeLevelEitherWay(int seed) {
+    Result advised =
+        new FlownEncounter(Kind.JETS, seed).fly(Screen.COORDINATED, Screen.COORDINATED);
+    assertThat(advised.actions()).filteredOn(AvoidingAction::isTurn).hasSize(1);
+    assertThat(advised.pair().isNearCollision).isFalse();
   }
 
   private static Tally flyCoordinated(int... seeds) {
