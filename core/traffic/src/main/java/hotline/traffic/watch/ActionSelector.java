@@ -24,14 +24,6 @@ import org.jspecify.annotations.Nullable;
  * describes. This class is not thread-safe.
  */
 final class ActionSelector {
-  /**
-   * The required height above the ground: 1,000 ft of obstacle clearance, and another 1,000 ft
-   * because the pressure altitude can differ from the true altitude.
-   */
-  private static final double TERRAIN_CLEARANCE_FT = 2_000;
-
-  private static final double TERRAIN_TOLERANCE_FT = 100;
-
   private static final int HOLDS_STEP_S = 10;
 
   /** The latest start that is checked, which lies beyond the foresight for a course. */
@@ -75,6 +67,7 @@ final class ActionSelector {
   private final Surroundings surroundings;
   private final ActionPaths self;
   private final PairGeometry geometry;
+  private final TerrainClearance terrain;
   private final List<PairGeometry> picturesOfOtherNode;
 
   // For each member, these check the trusted states of third aircraft, and the merely possible
@@ -111,6 +104,7 @@ final class ActionSelector {
     this.scene = scene;
     this.surroundings = surroundings;
     this.self = self;
+    terrain = new TerrainClearance(scene, surroundings, self.state);
     geometry = new PairGeometry(self, other, scene.comparison(self.state, other.state, 0));
     picturesOfOtherNode = geometry.picturesOfOtherNode();
     AvoidingAction shown = advised.apply(other.id);
@@ -263,9 +257,9 @@ final class ActionSelector {
           || leadsIntoHazard(action)) {
         continue;
       }
-      released = released == null ? releasedAdviceForOther() : released;
+      released = released == null ? ReleasedAdvice.forOther(scene, geometry) : released;
       if (!isCompatibleWithAll(action, released, /* isLastResort= */ false)
-          || couldShareLevelWithReleasedNode(action)) {
+          || ReleasedAdvice.couldShareLevel(action, picturesOfOtherNode)) {
         rank -= RELEASED_ADVICE_PENALTY;
       }
       if (rank > bestAnywhereRank) {
@@ -387,20 +381,6 @@ final class ActionSelector {
         .anyMatch(each -> geometry.leadToSameLevel(action, each));
   }
 
-  /**
-   * Returns whether the other node, if it runs release 0.4.0, could advise its aircraft to make the
-   * same climb as ours. Without both transponder addresses, that release cannot tell which aircraft
-   * has priority. It then accepts two equal climbs if they do not reduce the least distance, for
-   * example when the aircraft fly side by side.
-   */
-  private boolean couldShareLevelWithReleasedNode(AvoidingAction action) {
-    return action.manoeuvre() == Manoeuvre.CLIMB
-        && picturesOfOtherNode.stream()
-            .anyMatch(picture ->
-                picture.conventionalActionsInAnyOrder().contains(action)
-                    && picture.areCompatible(action, action, /* isLastResort= */ true));
-  }
-
   /** Returns the conventional actions that the other node could select from any of its pictures. */
   private Set<AvoidingAction> possibleForOther() {
     Set<AvoidingAction> all = possibleForOther;
@@ -498,21 +478,6 @@ final class ActionSelector {
     return theirs.stream().allMatch(each -> geometry.areCompatible(action, each, isLastResort));
   }
 
-  /** Returns what a node of release 0.3.0 or earlier shows for the other aircraft, if anything. */
-  private List<AvoidingAction> releasedAdviceForOther() {
-    return scene.advice(self.id, geometry.other.id).stream()
-        .filter(each ->
-            each.aircraft().equals(geometry.other.id)
-                && each.effect() != Advice.Effect.NONE
-                && each.manoeuvre() != Manoeuvre.MAINTAIN)
-        .limit(1)
-        .map(each -> {
-          AvoidingAction turn = new AvoidingAction(each.manoeuvre(), each.trackDegrees());
-          return turn.isTurn() ? turn : new AvoidingAction(each.manoeuvre(), each.levelFt());
-        })
-        .toList();
-  }
-
   private SampledPath typicalPath(AvoidingAction action) {
     return self.paths(action).getFirst().getFirst();
   }
@@ -536,7 +501,7 @@ final class ActionSelector {
         || shownForOther.stream().anyMatch(each -> geometry.leadToSameLevel(action, each))
         || holdsForAnyMember(
             thirdAircraft, action, (check, flown) -> check.requiresAbandoning(flown, ageS))
-        || approachesTerrain(remaining, abandoned);
+        || terrain.isApproached(remaining, abandoned);
   }
 
   boolean isBlindChangeOfLevel(AvoidingAction action) {
@@ -570,25 +535,6 @@ final class ActionSelector {
     return isAvoided.test(action)
         || holdsForAnyMember(thirdAircraft, action, ThirdAircraftCheck::forbids)
         || self.paths(action).getFirst().stream()
-            .anyMatch(path -> approachesTerrain(path, self.unadvised.getFirst()));
-  }
-
-  /** Returns whether a path is too low, and lower over the ground than the one that it replaces. */
-  private boolean approachesTerrain(SampledPath path, SampledPath without) {
-    double clearanceFt = terrainClearanceFt(path);
-    return clearanceFt < TERRAIN_CLEARANCE_FT
-        && clearanceFt < Math.max(0, terrainClearanceFt(without) - TERRAIN_TOLERANCE_FT);
-  }
-
-  private double terrainClearanceFt(SampledPath path) {
-    List<Advice.Point> way = scene.toAdvicePoints(self.state, path.firstLegs(HAZARD_LEGS));
-    double least = Double.POSITIVE_INFINITY;
-    for (int i = 1; i < way.size(); i++) {
-      double groundFt = surroundings.highestGroundFt(way.get(i - 1), way.get(i));
-      if (!Double.isNaN(groundFt)) {
-        least = Math.min(least, way.get(i).heightFt() - groundFt);
-      }
-    }
-    return least;
+            .anyMatch(path -> terrain.isApproached(path, self.unadvised.getFirst()));
   }
 }

@@ -23,7 +23,7 @@ class AdviceMutantsTest {
           ActionSelector#isInDirectionOfAny | return true | PairAdvisorTest#thirdAircraftForbidsTheDescentWithoutSelectingAClimb
           ActionSelector#couldShareLevel | return false | PairAdvisorTest#aircraftAbreastWithoutAddressesGetNoLevelEvenIfTheyCannotTurn
           ActionSelector#isBlindDescent | return false | PairAdvisorTest#descentOverUnknownGroundIsALastResortAndHasAFloor
-          ActionSelector#approachesTerrain | return false | PairAdvisorTest#terrainForbidsTheDescent
+          TerrainClearance#isApproached | return false | PairAdvisorTest#terrainForbidsTheDescent
           ActionSelector#hasBecomeHazardous | return false | PairAdvisorTest#adviceIsWithdrawnWhenAThirdAircraftAppears
           ActionSelector#hasBecomeHazardous | return true | PairAdvisorTest#adviceIsKeptWhileItIsSafe
           """)
