@@ -21,6 +21,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlannedMove;
+import hotline.api.view.SequencerState;
 import hotline.line.terms.Terms;
 import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneMinima;
@@ -220,8 +221,9 @@ class DeclaredAirspaceTest {
     line.start(SOUTH);
     line.waitUntil(
         () ->
-            line.south().line().troubles().stream()
-                .noneMatch(each -> each.code().startsWith("not-reachable")),
+            line.south().line().record().sequencer() == SequencerState.REACHED
+                && line.south().line().troubles().stream()
+                    .noneMatch(each -> each.code().startsWith("not-reachable")),
         "south has restarted");
     assertThat(
             line.south()
