@@ -50,9 +50,10 @@ final class ActionSelector {
   private static final double KEPT_CLEARANCE = 0.7;
 
   /**
-   * The share of the largest disagreement between two nodes that they seldom exceed. In simulation,
-   * a change of level that allows for this much is safer than a turn that narrows a near miss. With
-   * a quarter, it causes more near collisions than the turn when both parties follow their advice.
+   * The usual difference between two nodes' pictures, as a share of the largest one that is
+   * assumed. In simulation, a change of level that allows for this difference is safer than a turn
+   * that narrows a near miss. With a value of 0.25, it causes more near collisions than the turn
+   * when both parties follow their advice.
    */
   private static final double USUAL_DISAGREEMENT = 0.5;
 
@@ -163,8 +164,8 @@ final class ActionSelector {
    * Selects a change of level to replace a turn that {@linkplain PairGeometry#narrowsNearMiss
    * narrows a near miss}, or returns null. The change allows only for the {@linkplain
    * #USUAL_DISAGREEMENT usual disagreement} between the nodes, so the other aircraft may on rare
-   * occasions be sent in the same direction. Only the slower aircraft gets such a change, and no
-   * other climb or descent ends at its level, so that the two still end at different levels.
+   * occasions be sent in the same direction. The two aircraft still end at different levels,
+   * because only the slower one is sent to an intermediate level.
    */
   private @Nullable Choice selectLevelInsteadOf(
       AvoidingAction turn, List<ActionSelector> otherAlerts) {

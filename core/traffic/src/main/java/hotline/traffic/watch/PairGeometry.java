@@ -75,7 +75,7 @@ final class PairGeometry {
   /** Below this distance, the errors of the tracks can conceal a collision course. */
   private static final double NEAR_MISS_DISTANCE = 0.2;
 
-  /** The share of the horizontal distance of a near miss that a turn is expected to keep. */
+  /** A turn narrows a near miss if it leaves less than this share of the horizontal distance. */
   private static final double NEAR_MISS_KEPT = 0.75;
 
   /** At a lower relative speed, about 50 kt, two aircraft fly side by side and do not pass. */

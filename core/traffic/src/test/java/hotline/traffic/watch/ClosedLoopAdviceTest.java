@@ -302,7 +302,10 @@ class ClosedLoopAdviceTest {
         .isEmpty();
   }
 
-  /** The pilot takes 35 s, so a turn would end on the path of the other, who ignores the advice. */
+  /**
+   * The slow aircraft's pilot reacts after 35 s, and the other party ignores its advice. A turn
+   * would begin so late that it put the slow aircraft on the other aircraft's path.
+   */
   @GateTest
   @ParameterizedTest
   @EnumSource(names = {"JETS", "DARK"})
@@ -314,7 +317,10 @@ class ClosedLoopAdviceTest {
     assertThat(advised.actions()).contains(new AvoidingAction(Manoeuvre.CLIMB, 32_500));
   }
 
-  /** In these encounters, the two feeds disagree on which aircraft is higher. */
+  /**
+   * In these encounters, the aircraft are at nearly the same height, so neither node can predict
+   * whether the other will advise a climb or a descent.
+   */
   @GateTest
   @ParameterizedTest
   @ValueSource(ints = {3_109_253, 3_111_044, 3_193_185, 3_462_716})
