@@ -13,8 +13,6 @@ import hotline.line.body.Word;
 import hotline.line.fixture.AirspaceSamples;
 import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
-import hotline.line.statistics.Report;
-import hotline.line.statistics.Statistics;
 import hotline.record.statement.Lane;
 import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
@@ -302,7 +300,7 @@ class MessageTest {
   }
 
   @Test
-  void messageThatLiftsStopIsRecognisedAndNotCountedAsUnansweredWarning() {
+  void messageThatLiftsStopIsRecognised() {
     StatementId stop = sendMessage("north", MessageBody.Message.withoutContent(Kind.STOP));
     StatementId lifting =
         sendMessage("north", warningWithText(LiftText.format(Kind.STOP, Instant.EPOCH, stop)));
@@ -312,12 +310,6 @@ class MessageTest {
         .contains(new MessageMeaning.Lifting(stop));
     assertThat(line.state.messages().message(plain).map(LineMessage::meaning))
         .contains(new MessageMeaning.Plain(Kind.WARNING));
-    Statistics statistics = new Statistics();
-    line.outcomes.forEach(statistics::countEntry);
-    assertThat(statistics.report(0).answers())
-        .filteredOn(each -> each.kind() == Kind.WARNING)
-        .extracting(Report.Answers::asked)
-        .containsExactly(1L, 1L);
   }
 
   /**

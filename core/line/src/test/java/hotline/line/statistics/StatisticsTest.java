@@ -18,6 +18,7 @@ import hotline.line.fixture.Seeds;
 import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.line.message.Delivery;
+import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.notice.Notice;
 import hotline.line.notice.NoticeEffect;
@@ -31,6 +32,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +45,31 @@ import org.junit.jupiter.api.Test;
  */
 class StatisticsTest {
   private final TestLine line = TestLine.createWithTwoParties();
+
+  @Test
+  void messageThatLiftsStopIsNotCountedAsUnansweredWarning() {
+    StatementId stop =
+        DisputeSamples.statementId(
+            line.submitAccepted("north", MessageBody.Message.withoutContent(Kind.STOP)));
+    for (String text : List.of(LiftText.format(Kind.STOP, Instant.EPOCH, stop), "LIFTED: nothing")) {
+      line.submitAccepted(
+          "north",
+          new MessageBody.Message(
+              Kind.WARNING,
+              List.of(),
+              Optional.empty(),
+              Optional.of(text),
+              Optional.empty(),
+              Optional.empty(),
+              Optional.empty(),
+              List.of()));
+    }
+
+    assertThat(computeStatistics(line).report(0).answers())
+        .filteredOn(each -> each.kind() == Kind.WARNING)
+        .extracting(Report.Answers::asked)
+        .containsExactly(1L);
+  }
 
   @Test
   void reportCountsNoticesBreachesAnswersAndMissedChecks() {
