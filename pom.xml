@@ -25,6 +25,8 @@
     <module>core/planner</module>
     <module>core/terrain</module>
     <module>core/line</module>
+    <module>core/conflicts</module>
+    <module>core/evidence</module>
     <module>core/flight</module>
     <module>core/positions</module>
     <module>core/safetynet</module>
@@ -100,6 +102,8 @@
       <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-terrain</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-conflicts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>hotline</groupId><artifactId>hotline-evidence</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-urgent</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId><version>${project.version}</version></dependency>

@@ -14,7 +14,7 @@
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-planner</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-conflicts</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

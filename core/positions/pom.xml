@@ -15,7 +15,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-record</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-traffic</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-conflicts</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -16,6 +16,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-evidence</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>

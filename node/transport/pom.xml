@@ -17,7 +17,7 @@
 
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-api</artifactId></dependency>
-    <dependency><groupId>hotline</groupId><artifactId>hotline-line</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-conflicts</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>

@@ -51,7 +51,8 @@ class StatisticsTest {
     StatementId stop =
         DisputeSamples.statementId(
             line.submitAccepted("north", MessageBody.Message.withoutContent(Kind.STOP)));
-    for (String text : List.of(LiftText.format(Kind.STOP, Instant.EPOCH, stop), "LIFTED: nothing")) {
+    for (String text :
+        List.of(LiftText.format(Kind.STOP, Instant.EPOCH, stop), "LIFTED: nothing")) {
       line.submitAccepted(
           "north",
           new MessageBody.Message(
