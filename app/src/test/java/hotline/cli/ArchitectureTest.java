@@ -81,17 +81,21 @@ class ArchitectureTest {
   }
 
   /**
-   * The modules of a node share the package {@code hotline.node}, so their jars tell them apart.
+   * Several modules share the packages {@code hotline.line} and {@code hotline.node}, so their jars
+   * tell them apart.
    */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "transport, text airspace record line api",
+    "line, text airspace record",
+    "conflicts, text airspace record traffic line",
+    "evidence, text airspace record traffic line conflicts",
+    "transport, text airspace record line conflicts api",
     "urgent, text airspace record line api transport",
-    "replica, text record line api transport",
-    "web, text record line api voice oidc transport",
-    "exchange, text airspace record line api transport replica"
+    "replica, text record line conflicts evidence api transport",
+    "web, text record line conflicts evidence api voice oidc transport",
+    "exchange, text airspace record line conflicts evidence api transport replica"
   })
-  void moduleOfTheNodeDependsOnlyOnTheListedModules(String module, String dependencies) {
+  void moduleThatSharesAPackageDependsOnlyOnTheListedModules(String module, String dependencies) {
     assertThat(
             MAIN_CLASSES.stream()
                 .filter(type -> moduleOf(type).equals(module))

@@ -34,6 +34,8 @@ record TestModule(Path folder) {
           "traffic",
           "planner",
           "line",
+          "conflicts",
+          "evidence",
           "positions",
           "safetynet",
           "simulator");
