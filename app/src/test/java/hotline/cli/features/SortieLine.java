@@ -21,9 +21,6 @@ import tools.jackson.databind.JsonNode;
  * <p>South's exact sortie TANKER stays in East's levels, where it intends to meet the broad sortie
  * RECEIVER. South has noted the take-off of the broad sortie GONE, and has exported an incident
  * whose track has the longitude before the latitude.
- *
- * <p>The sorties state their rate, so that every release computes the same volumes from their legs.
- * {@link SortieWithOlderReleaseTest} covers the sorties that lose their legs after going back.
  */
 final class SortieLine {
   private static final String TANKER_LEGS =
