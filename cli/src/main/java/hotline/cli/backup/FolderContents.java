@@ -8,6 +8,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.store.DataFormat;
 import hotline.node.store.StoredFiles;
 import hotline.record.tiles.TileSource;
 import java.io.IOException;
@@ -21,6 +22,7 @@ record FolderContents(NodeConfig config, Genesis genesis) {
    * Reads and validates the settings, genesis, keys and party files, without modifying the folder.
    */
   static FolderContents read(Path data) throws IOException {
+    DataFormat.requireSupported(data);
     LineFolder folder = new LineFolder(data);
     Optional<Genesis> genesis = folder.readGenesis();
     if (genesis.isEmpty() || !StoredFiles.exists(data.resolve("keys"))) {

@@ -5,6 +5,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
+import hotline.node.store.DataFormat;
 import hotline.node.store.DataLock;
 import hotline.node.store.DatabaseDamage;
 import hotline.node.store.StoredFiles;
@@ -79,6 +80,7 @@ final class Restore {
           }
         }
         BackupFile.unpack(archive, backup, copy);
+        DataFormat.requireSupported(copy, backup);
         restrictPermissions(copy);
         FolderContents contents = FolderContents.read(copy);
         long entries = contents.verifyRecord(copy);

@@ -6,6 +6,7 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.keys.SecretFiles;
+import hotline.node.store.DataFormat;
 import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
@@ -116,10 +117,11 @@ public final class LineSwitch {
   static void run(NodeConfig config, NewLineWriter writer, StepListener listener)
       throws IOException {
     Path data = config.data();
-    try (DataLock _ = DataLock.acquire(data)) {
+    try (DataLock _ = DataLock.acquireAndUpgrade(data)) {
       Path draft = data.resolve(LineFolder.SWITCH_FOLDER + ".new");
       deleteRecursively(draft);
       writer.writeTo(Files.createDirectories(draft.resolve(INCOMING_FOLDER)));
+      DataFormat.upgrade(draft.resolve(INCOMING_FOLDER));
       prepareFormerLineFolder(config, draft);
       // Delete the cached snapshots, because the former line's folder will lack their signing key.
       deleteRecursively(data.resolve("cache"));
@@ -145,6 +147,7 @@ public final class LineSwitch {
       throw new IOException(formerLineFolder(data, lineId) + " already exists. Move it elsewhere.");
     }
     Path former = Files.createDirectories(formerLineFolder(draft, lineId));
+    DataFormat.upgrade(former);
     SecureRandom random = new SecureRandom();
     PartyKeys keys = PartyKeys.openOrGenerate(data.resolve("keys"), random);
     PartyKeys _ =

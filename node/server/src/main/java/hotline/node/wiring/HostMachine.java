@@ -82,7 +82,7 @@ public final class HostMachine implements Closeable {
     InstantSource clock = InstantSource.system();
     SecureRandom random = new SecureRandom();
     Path data = config.data();
-    resources.register(DataLock.acquire(data));
+    resources.register(DataLock.acquireAndUpgrade(data));
     try {
       LineFolder folder = new LineFolder(data);
       Genesis genesis =

@@ -124,7 +124,7 @@ final class NodeWiring implements Closeable {
       NodeConfig config, Environment environment, EntryCounts entryCounts, Supplier<String> baseUrl)
       throws IOException {
     Files.createDirectories(config.data());
-    DataLock lock = DataLock.acquire(config.data());
+    DataLock lock = DataLock.acquireAndUpgrade(config.data());
     try {
       return new NodeWiring(config, environment, entryCounts, baseUrl, lock);
     } catch (IOException | RuntimeException failure) {

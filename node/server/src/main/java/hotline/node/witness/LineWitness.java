@@ -80,7 +80,7 @@ public final class LineWitness implements Closeable {
       throws IOException {
     Path dataFolder = config.data();
     Files.createDirectories(dataFolder);
-    DataLock dataLock = DataLock.acquire(dataFolder);
+    DataLock dataLock = DataLock.acquireAndUpgrade(dataFolder);
     try {
       LineFolder folder = new LineFolder(dataFolder);
       Genesis genesis =

@@ -1,6 +1,7 @@
 package hotline.node.config;
 
 import hotline.node.base.TextFiles;
+import hotline.node.store.DataFormat;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.net.URI;
@@ -61,6 +62,8 @@ public record NodeConfigFile(ObjectNode values) {
    * Reads the settings file in the given data folder, or returns {@link #EMPTY} if there is none.
    */
   public static NodeConfigFile readFrom(Path dataDirectory) throws IOException {
+    // The settings of a newer release would otherwise be reported as misspelt.
+    DataFormat.requireSupported(dataDirectory);
     Path file = dataDirectory.resolve(FILE_NAME);
     try {
       return StoredFiles.exists(file) ? parse(TextFiles.read(file)) : EMPTY;
@@ -92,7 +95,6 @@ public record NodeConfigFile(ObjectNode values) {
   /** Returns a copy that gives a party's profile, and no other party's. */
   public NodeConfigFile withProfile(String party, PartyProfile profile) {
     ObjectNode others = values.deepCopy();
-    // The default is not written, so that earlier releases can read the file again.
     others.remove("profiles");
     return new NodeConfigFile(others)
         .withSetting("profiles", profile == PartyProfile.URGENT ? Map.of(party, "urgent") : null);

@@ -7,6 +7,7 @@ import hotline.line.disclosure.TlsAuthority;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
 import hotline.node.base.Micros;
+import hotline.node.store.DataFormat;
 import hotline.node.store.StoredFiles;
 import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Merkle;
@@ -148,14 +149,17 @@ public final class LineFolder {
     Path folder = dataDirectory.resolve(PARTIES_FOLDER);
     if (Files.isDirectory(folder)) {
       try (Stream<Path> files = Files.list(folder)) {
-        for (Path file :
-            files.filter(each -> each.toString().endsWith(PARTY_FILE_SUFFIX)).toList()) {
+        for (Path file : files.filter(LineFolder::isPartyFile).toList()) {
           PartyFile party = parsePartyFile(file.toString(), Files.readAllBytes(file));
           parties.put(party.party(), party);
         }
       }
     }
     return parties;
+  }
+
+  private static boolean isPartyFile(Path file) {
+    return file.toString().endsWith(PARTY_FILE_SUFFIX) && !file.endsWith(DataFormat.GUARD_FILE);
   }
 
   /** Returns the raw bytes of the imported party files. */
@@ -180,8 +184,7 @@ public final class LineFolder {
     }
     List<String> stamps = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file :
-          files.filter(each -> each.toString().endsWith(PARTY_FILE_SUFFIX)).sorted().toList()) {
+      for (Path file : files.filter(LineFolder::isPartyFile).sorted().toList()) {
         stamps.add(file + " " + Files.getLastModifiedTime(file) + " " + Files.size(file));
       }
     }

@@ -29,9 +29,10 @@ public final class DataLock implements Closeable {
   /**
    * Locks the folder and makes it inaccessible to other user accounts.
    *
-   * @throws IOException if another node holds the lock
+   * @throws IOException if another node holds the lock, or the folder has a newer format
    */
   public static DataLock acquire(Path folder) throws IOException {
+    DataFormat.requireSupported(folder);
     restrictToOwner(folder);
     FileChannel channel =
         FileChannel.open(
@@ -50,6 +51,20 @@ public final class DataLock implements Closeable {
               + ". Stop it first; two nodes on one data folder would contradict each other.");
     }
     return new DataLock(channel);
+  }
+
+  /**
+   * Locks the folder of a node that is starting, and {@linkplain DataFormat#upgrade upgrades} it.
+   */
+  public static DataLock acquireAndUpgrade(Path folder) throws IOException {
+    DataLock lock = acquire(folder);
+    try {
+      DataFormat.upgrade(folder);
+      return lock;
+    } catch (IOException | RuntimeException e) {
+      lock.close();
+      throw e;
+    }
   }
 
   /**
