@@ -46,7 +46,7 @@ final class FixtureRecorder {
       recordLine(release, results, "strips", StripLine::write);
       recordLine(release, results, "rules-4", Rules4Line::write);
       recordLine(release, results, "urgent-profile", UrgentProfileLine::write);
-      recordLine(release, results, "rules-3", Rules3Writer::write);
+      recordLine(release, results, "sharing", SharingWriter::write);
       EveryFeatureWriter.write(site);
       pack(line, results.resolve("folders.zip"));
       recordLine(release, results, "traffic", TrafficLine::write);

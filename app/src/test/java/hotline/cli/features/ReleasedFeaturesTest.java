@@ -33,9 +33,9 @@ class ReleasedFeaturesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_4_0")
   void lineUnderRules3OpensWhole(Released release, @TempDir Path folder) throws Exception {
-    release.unpackZip("rules-3.zip", folder);
+    release.unpackZip("sharing.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      Rules3Check.assertOpensWhole(site);
+      SharingCheck.assertOpensWhole(site);
     }
   }
 

@@ -11,17 +11,17 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that a build opens a line that {@link Rules3Writer} wrote with another build. */
-final class Rules3Check {
+/** Checks that a build opens a line that {@link SharingWriter} wrote with another build. */
+final class SharingCheck {
   private final LineSite site;
 
-  private Rules3Check(LineSite site) {
+  private SharingCheck(LineSite site) {
     this.site = site;
   }
 
   /** Starts the site's nodes and runs all checks. */
   static void assertOpensWhole(LineSite site) throws Exception {
-    Rules3Check check = new Rules3Check(site);
+    SharingCheck check = new SharingCheck(site);
     site.relocate();
     // Without its certificate, East's node must issue a new one from the stored authority.
     Files.delete(site.path("east/tls/browser.pem"));
@@ -52,7 +52,7 @@ final class Rules3Check {
             "notices",
             request,
             "Idempotency-Key",
-            Rules3Writer.IDEMPOTENCY_KEY);
+            SharingWriter.IDEMPOTENCY_KEY);
   }
 
   private void assertRules3AreInForce() throws IOException {

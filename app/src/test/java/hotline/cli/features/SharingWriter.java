@@ -23,13 +23,13 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Writes a small line under rules 3, with the stored data that release 0.4.0 introduced. {@link
- * Rules3Check} verifies that another build opens the result. The line of {@link EveryFeatureWriter}
+ * SharingCheck} verifies that another build opens the result. The line of {@link EveryFeatureWriter}
  * stays under rules 2, because earlier releases must be able to open it.
  *
  * <p>East hosts the line, sends positions, and has the authority for browsers. South receives the
  * positions, acknowledges a suspension, and is interrupted while it applies a plan.
  */
-final class Rules3Writer {
+final class SharingWriter {
   static final String IDEMPOTENCY_KEY = "a-key-of-a-test";
 
   private static final Pattern SUSPENSION_KEY_PATTERN =
@@ -39,14 +39,14 @@ final class Rules3Writer {
   private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
   private final LineSite.HostAddresses host;
 
-  private Rules3Writer(LineSite site) throws IOException {
+  private SharingWriter(LineSite site) throws IOException {
     this.site = site;
     host = site.foundEastSouthLine("--rules 3");
   }
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    Rules3Writer writer = new Rules3Writer(site);
+    SharingWriter writer = new SharingWriter(site);
     writer.configureNodes();
     site.start("east", "south");
     writer.agreeOnSharing();
@@ -127,14 +127,14 @@ final class Rules3Writer {
     site.run("south", "watch take duty duty");
     site.run("east", "status suspend --category patrol Exercise.");
     site.awaitConfirmedRecord();
-    site.await("south", "status todo", list -> Rules3Check.hasSuspension(list, true));
+    site.await("south", "status todo", list -> SharingCheck.hasSuspension(list, true));
     SiteVisitor desk = site.visit("south");
     assertThat(desk.signIn("duty")).isTrue();
     String page = desk.get("/").body();
     Matcher key = SUSPENSION_KEY_PATTERN.matcher(page);
     assertThat(key.find()).as(page).isTrue();
     desk.postForm("/act/todo/accept", "item=" + key.group(1));
-    site.await("south", "status todo", list -> Rules3Check.hasSuspension(list, false));
+    site.await("south", "status todo", list -> SharingCheck.hasSuspension(list, false));
   }
 
   private void declareConflictWithKey() throws Exception {
@@ -151,7 +151,7 @@ final class Rules3Writer {
         """
             .formatted(day, day);
     Files.writeString(site.path("keyed.json"), request);
-    JsonNode reply = Rules3Check.declareWithKey(site, site.read("keyed.json"));
+    JsonNode reply = SharingCheck.declareWithKey(site, site.read("keyed.json"));
     assertThat(reply.path("done").asBoolean()).as("%s", reply).isTrue();
     site.await(
         "south", "conflict list", all -> all.findValuesAsString("certainty").contains("EXACT"));
