@@ -56,7 +56,7 @@ build_release() {
   copy_sources "$1/source"
   if [ -n "${3:-}" ]; then
     tar -xf "$3" -C "$1/source"
-    build_jars "$1/source" app -Dmaven.main.skip
+    build_jars "$1/source" -Dmaven.main.skip
   else
     build_jars "$1/source"
   fi
@@ -75,9 +75,9 @@ copy_sources() {
   echo "$commit" >"$1/.mvn/commit"
 }
 
-# build_jars SOURCES [MODULES [MAVEN-ARGUMENT...]]
+# build_jars SOURCES [MAVEN-ARGUMENT...]
 build_jars() {
-  maven "$1" -Plauncher,inventory -pl "${2:-app}" -am package -Dmaven.test.skip -Denforcer.skip -Dspotless.check.skip "${@:3}"
+  maven "$1" -Plauncher,inventory -pl app -am package -Dmaven.test.skip -Denforcer.skip -Dspotless.check.skip "${@:2}"
 }
 
 # pack BUILT WORK OUT: all files of a release. BUILT is the folder app/target of a build.

@@ -1,12 +1,29 @@
 # shellcheck shell=bash
-# One line from release 0.1.0 to the newest rules: the unit, a backup, upgrades, the image and removal.
+# The life of an installation: stored data, the unit, a backup, an upgrade, the image and removal.
 # It ends without a line, and with the archive installed at North.
 
-chapter "release 0.1.0 hosts, this version follows"
-install_package north 0.1.0
-if [ -d 0.1.0 ]; then found_line; else found_line --rules 1; fi
-stop_and_lift_by_text south north
-[ ! -d 0.1.0 ] || refuses '[Nn]orth' south rules propose
+chapter "the package opens a data folder that the latest release has stored"
+unzip -q stored.zip 'east/*' -d stored
+entries=$(sed -n 2p stored/east/record/checkpoint)
+cp -a stored/east/. south/var/lib/hotline
+on south chown -R hotline: /var/lib/hotline
+on south systemctl start hotline
+eventually holds ".line.record.size == $entries" south status show
+holds 'any(.name == "duty")' south officer list
+on south systemctl stop hotline
+south record verify /var/lib/hotline
+on south find /var/lib/hotline -mindepth 1 -delete
+
+chapter "the previous package hosts, this version follows"
+cp previous.deb shared
+install_package north previous
+found_line
+stop_and_lift north south
+stop_and_lift south north
+north status restore
+south status restore
+declare_conflict north south "46.3 N 6.5 E"
+eventually both_see_conflicts 1
 
 chapter "the unit restricts the node, and starts it after a crash"
 pid=$(node_pid south)
@@ -30,15 +47,19 @@ south restore "$backup"
 on south systemctl start hotline
 eventually in_step
 
-chapter "the host upgrades, the follower goes back to 0.1.0"
-change_to north current
-change_to south 0.1.0
-stop_and_lift_by_text north south
+chapter "the host upgrades, and keeps a STOP and a conflict"
 stop south north
-standing=$id
+eventually in_step
+upgrade north
+says "^$(south --version | cut -d' ' -f1-2) " north --version
+holds "any(.id == \"$id\")" north message open
+south message lift "$id"
+eventually holds "all(.id != \"$id\")" north message open
+eventually both_see_conflicts 1
+stop north south
+eventually in_step
 
-chapter "the follower upgrades; meanwhile the demo and the image"
-change_to south current
+chapter "the demo and the image"
 north demo --fast
 mkdir layout
 tar -xf release/*.oci.tar -C layout
@@ -51,29 +72,6 @@ mount --bind base/dev image/rootfs/dev
 ip link set lo up
 says rehearsed env -i "$(command -v chroot)" --userspec "$user" image/rootfs \
   "$(jq -r '.process.args[0]' image/config.json)" rehearse 2>&1
-
-chapter "the line moves to the newest rules"
-eventually holds '.inForce == 1 and .ready' north rules
-north rules propose
-sign_terms
-eventually holds '.inForce == .newest' north rules
-eventually holds '.inForce == .newest' south rules
-holds "any(.id == \"$standing\")" north message open
-south message lift "$standing"
-eventually holds "all(.id != \"$standing\")" north message open
-
-if [ -d 0.1.0 ]; then
-  chapter "release 0.1.0 refuses the newer rules, and spoils nothing"
-  on south systemctl stop hotline
-  on south dpkg -x 0.1.0.deb /opt/oldest
-  # This is the wording of release 0.1.0, not of the current version.
-  refuses 'is not what these rules make of it' on south runuser -u hotline -- \
-    /opt/oldest/usr/lib/hotline/bin/hotline up --data /var/lib/hotline
-  on south systemctl start hotline
-fi
-eventually in_step
-stop north south
-eventually in_step
 
 chapter "removing ends the node, and keeps its record"
 remove_package north
