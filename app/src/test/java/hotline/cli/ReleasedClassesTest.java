@@ -12,30 +12,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Checks that the released public API of {@code airspace}, {@code record} and {@code traffic} still
- * exists.
+ * Checks that the public API of {@code airspace}, {@code record} and {@code traffic} in the latest
+ * release still exists, apart from the intended removals.
  */
 class ReleasedClassesTest {
-  @ParameterizedTest
-  @CsvSource({
-    "V0_1_0, 247",
-    "V0_2_0, 279",
-    "V0_3_0, 303",
-    "V0_4_0, 311",
-    "V0_5_0, 323",
-    "V0_6_0, 327",
-    "V0_7_0, 331",
-    "V0_8_0, 331",
-    "V0_9_0, 331"
-  })
-  void releasedPublicApiIsStillAvailable(Released release, int classes) throws IOException {
+  @Test
+  void releasedPublicApiIsStillAvailable() throws IOException {
     Map<String, Set<String>> released = new LinkedHashMap<>();
     Set<String> apiLines = new TreeSet<>();
-    for (String line : release.readLines("classes.txt")) {
+    for (String line : Released.latest().readLines("classes.txt")) {
       if (line.startsWith("  ")) {
         apiLines.add(line.strip());
       } else {
@@ -43,10 +30,10 @@ class ReleasedClassesTest {
         released.put(line, apiLines);
       }
     }
-    assertThat(released).hasSize(classes);
+    assertThat(released).hasSize(331);
     List<String> broken = new ArrayList<>();
     released.forEach((name, before) -> broken.addAll(findIncompatibilities(name, before)));
-    assertThat(broken).isEmpty();
+    assertThat(broken).hasSameElementsAs(Released.intendedRemovals("class"));
   }
 
   @Test
@@ -62,7 +49,6 @@ class ReleasedClassesTest {
             ExtendedInterface.class.getName() + ": newly to implement: halt()");
   }
 
-  /** The lists of releases up to 0.7.0 have no components, so those records are held to 0.8.0. */
   @Test
   void latestReleaseListsTheComponentsOfEveryRecord() throws IOException {
     List<String> lines = Released.latest().readLines("classes.txt");

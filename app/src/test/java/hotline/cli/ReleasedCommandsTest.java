@@ -11,12 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 
-/** Checks that every command, flag, exit code and JSON field of each release still exists. */
+/**
+ * Checks that every command, flag, exit code and JSON field of the latest release still exists,
+ * apart from the intended removals.
+ */
 @GateTest
 class ReleasedCommandsTest {
   /**
@@ -26,29 +27,17 @@ class ReleasedCommandsTest {
 
   @TempDir private Path temp;
 
-  @ParameterizedTest
-  @CsvSource({
-    "V0_1_0, 179",
-    "V0_2_0, 191",
-    "V0_3_0, 243",
-    "V0_4_0, 252",
-    "V0_5_0, 266",
-    "V0_6_0, 274",
-    "V0_7_0, 281",
-    "V0_8_0, 288",
-    "V0_9_0, 297"
-  })
-  void everyReleasedCommandAndFlagIsStillAccepted(Released release, int commands)
-      throws IOException {
+  @Test
+  void everyReleasedCommandAndFlagIsStillAccepted() throws IOException {
     // Each help text is preceded by the command line that produced it.
     List<HelpText> released =
-        Arrays.stream(release.readText("cli.txt").split("(?m)^\\$ .*\n"))
+        Arrays.stream(Released.latest().readText("cli.txt").split("(?m)^\\$ .*\n"))
             .filter(text -> !text.isEmpty())
             .map(HelpText::parse)
             .toList();
-    assertThat(released).hasSize(commands);
+    assertThat(released).hasSize(313);
     assertThat(released.stream().flatMap(each -> each.findIncompatibilities(CURRENT).stream()))
-        .isEmpty();
+        .hasSameElementsAs(Released.intendedRemovals("command"));
   }
 
   @Test

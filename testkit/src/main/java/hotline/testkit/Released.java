@@ -9,35 +9,35 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The earlier releases of Hotline. Each comes with stored data files, API definitions and commands,
- * which compatibility tests run against the current build. The resource {@code released/README.md}
+ * The earlier releases of Hotline. Each comes with stored data that the current build must open,
+ * and the latest also with its commands, API and classes. The resource {@code released/README.md}
  * of this package describes the files.
  */
 public enum Released {
-  V0_1_0("0.1.0", "021419b8839a3855420bb621a437e14eaa6ee4c9", "2026-12-22T23:27:00Z"),
-  V0_2_0("0.2.0", "ffa36f6c32d7e6f97291e741da1a873c44c92979", "2026-12-27T06:00:00Z"),
-  V0_3_0("0.3.0", "4c27c3b64a79815a12219eff4bd6ed14e626df51", "2026-12-28T11:54:11Z"),
-  V0_4_0("0.4.0", "0594963e0acc94cd3e646a9843fd36dbd1468671", "2026-12-29T14:20:53Z"),
-  V0_5_0("0.5.0", "9f963480cd1e65064e318bfcd3d390d33987407c", "2026-12-31T13:19:24Z"),
-  V0_6_0("0.6.0", "91cb9d477471ab6fa0b19ec8f2c334205e5c3bb9", "2027-01-01T06:46:12Z"),
-  V0_7_0("0.7.0", "7b64ee55cccd50120f2a1121622c3e7d83f87160", "2027-01-02T08:34:45Z"),
-  V0_8_0("0.8.0", "167c2f02c2ee218b03f9737fd04e7c448c5447fd", "2027-01-03T13:33:00Z"),
-  V0_9_0("0.9.0", "2bf5eec21a19fbf339df522ebbc9253a6bb8a724", "2027-01-04T17:27:04Z");
+  V0_1_0("0.1.0", "2026-12-22T23:27:00Z"),
+  V0_2_0("0.2.0", "2026-12-27T06:00:00Z"),
+  V0_3_0("0.3.0", "2026-12-28T11:54:11Z"),
+  V0_4_0("0.4.0", "2026-12-29T14:20:53Z"),
+  V0_5_0("0.5.0", "2026-12-31T13:19:24Z"),
+  V0_6_0("0.6.0", "2027-01-01T06:46:12Z"),
+  V0_7_0("0.7.0", "2027-01-02T08:34:45Z"),
+  V0_8_0("0.8.0", "2027-01-03T13:33:00Z"),
+  V0_9_0("0.9.0", "2027-01-04T17:27:04Z"),
+  V0_10_0("0.10.0", "2027-01-05T17:42:18Z");
 
   private static final String POSIX_ATTRIBUTE_VIEW = "posix";
 
   private final String version;
-  private final String commit;
   private final Instant timeAtWhichStoredDataIsValid;
 
-  Released(String version, String commit, String timeAtWhichStoredDataIsValid) {
+  Released(String version, String timeAtWhichStoredDataIsValid) {
     this.version = version;
-    this.commit = commit;
     this.timeAtWhichStoredDataIsValid = Instant.parse(timeAtWhichStoredDataIsValid);
   }
 
@@ -46,9 +46,23 @@ public enum Released {
     return values()[values().length - 1];
   }
 
-  /** Returns the Git commit from which this release was built. */
-  public String commit() {
-    return commit;
+  /**
+   * Returns what has been removed on purpose from one interface since the latest release.
+   *
+   * @param kind {@code command}, {@code api} or {@code class}
+   * @throws IOException if an entry of the list has another kind
+   */
+  public static List<String> intendedRemovals(String kind) throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (String line : latest().readLines("removals.txt")) {
+      if (!line.matches("|#.*|(command|api|class): .+")) {
+        throw new IOException("invalid entry in removals.txt: " + line);
+      }
+      if (line.startsWith(kind + ": ")) {
+        entries.add(line.substring(kind.length() + 2));
+      }
+    }
+    return entries;
   }
 
   /**

@@ -29,9 +29,9 @@ final class BroadLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     site.start("east", "south");
-    site.agreeOnTerms("--set rules=4 --category transit");
+    site.agreeOnTerms("--category transit");
     site.openLine();
     LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
 
@@ -67,10 +67,10 @@ final class BroadLine {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  static void assertOpensWhole(LineSite site) throws Exception {
     site.relocate();
     site.start("east", "south");
-    Reading.assertUnchanged(site, 4, isOlder);
+    Reading.assertUnchanged(site, 4);
     assertOnlyBlocksAreDisclosed(site);
     assertThat(awaitFlight(site, "OPENED", 2).hasNonNull("broad")).isFalse();
     assertThat(awaitFlight(site, "LATE", 2).get("state").asString()).isEqualTo("ACTIVATED");

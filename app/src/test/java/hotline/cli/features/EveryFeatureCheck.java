@@ -21,25 +21,21 @@ final class EveryFeatureCheck {
     this.site = site;
   }
 
-  /**
-   * Starts the site's nodes and runs all checks.
-   *
-   * @param isOlder whether the site's build is older than the one that wrote the line
-   */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  /** Starts the site's nodes and runs all checks. */
+  static void assertOpensWhole(LineSite site) throws Exception {
     EveryFeatureCheck check = new EveryFeatureCheck(site);
     site.relocate();
     assertAll(
         check::assertEncryptedBackupIsRestored,
         check::stateTerrainAccuracy,
         () -> site.start("south", "east"),
-        () -> Reading.assertUnchanged(site, 21, isOlder),
+        () -> Reading.assertUnchanged(site, 21),
         check::assertCallIsWhole,
         check::assertFlightsAndStopsStillApply,
         check::assertConnectorsWork,
-        () -> assertRevokedAccessIsRefused(site),
+        check::assertRevokedAccessIsRefused,
         check::assertGrantedAccessWorks,
-        () -> assertProviderUsersRetainTheirAccounts(site),
+        check::assertProviderUsersRetainTheirAccounts,
         () -> assertLineContinues(site));
   }
 
@@ -106,7 +102,7 @@ final class EveryFeatureCheck {
   }
 
   /** Asserts that South's node admits nobody whom the build that wrote the line refused. */
-  static void assertRevokedAccessIsRefused(LineSite site) throws Exception {
+  private void assertRevokedAccessIsRefused() throws Exception {
     SiteVisitor stranger = site.visit("south");
     assertThat(stranger.isAdmitted()).as("a visitor who has not signed in").isFalse();
     assertThat(stranger.signIn("disabled")).as("a disabled account").isFalse();
@@ -141,7 +137,7 @@ final class EveryFeatureCheck {
   }
 
   /** The provider has a new port, so this follows the manual's advice for a new issuer URL. */
-  static void assertProviderUsersRetainTheirAccounts(LineSite site) throws Exception {
+  private void assertProviderUsersRetainTheirAccounts() throws Exception {
     int accountCount = site.run("south", "officer list").size();
     site.edit(
         "south/officers/accounts.json",

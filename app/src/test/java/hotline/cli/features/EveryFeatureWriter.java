@@ -82,9 +82,9 @@ final class EveryFeatureWriter {
     site.start("north", "south", "east");
     site.run(
         "north",
-        "terms draft --set rules=2 --category patrol --category transit --out FOLDER/first.terms"
+        "terms draft --category patrol --category transit --out FOLDER/first.terms"
             + " --zone 'alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E'"
-            // An allocation of levels, in the form that every release accepts.
+            // This zone allocates levels.
             + " --zone 'levels-1=Levels east: FL400-410=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6"
             + " E;46.1 N 9.0 E'");
     site.run("north", "terms propose FOLDER/first.terms");
@@ -106,8 +106,7 @@ final class EveryFeatureWriter {
   private String changeHost() throws Exception {
     String formerId = site.run("south", "line show").get("id").asString();
     site.stop("east", "south", "north");
-    JsonNode result =
-        site.run("south", "line continue --rules 2 --host south --out FOLDER/south.line");
+    JsonNode result = site.run("south", "line continue --host south --out FOLDER/south.line");
     site.run("east", "line continue" + withPhrase("south.line"));
     addReading("", "record verify FOLDER/south/former/" + formerId.substring(0, 16));
     return result.get("terms").asString();
@@ -190,20 +189,14 @@ final class EveryFeatureWriter {
     JsonNode own =
         flights.valueStream().filter(each -> each.get("own").asBoolean()).toList().getFirst();
     site.run("south", "conflict lock --level --stays " + own.get("reference").asString());
-    // Earlier releases have no intended meetings.
-    if (site.attempt("south", "notice meetings").code() == 0) {
-      List<String> references =
-          flights
-              .valueStream()
-              .filter(each -> each.get("own").asBoolean())
-              .map(each -> each.get("reference").asString())
-              .toList();
-      site.run("south", "notice intend " + references.getFirst() + " " + references.getLast());
-    }
-    // Releases up to 0.9.0 have no list of points.
-    if (site.attempt("south", "point list").code() == 0) {
-      site.run("south", "point set WIL 4711N00754E");
-    }
+    List<String> references =
+        flights
+            .valueStream()
+            .filter(each -> each.get("own").asBoolean())
+            .map(each -> each.get("reference").asString())
+            .toList();
+    site.run("south", "notice intend " + references.getFirst() + " " + references.getLast());
+    site.run("south", "point set WIL 4711N00754E");
     site.run("south", "proximity off --category patrol");
     site.run("south", "positions stop east");
     site.run("south", "positions ignore east");
@@ -245,13 +238,9 @@ final class EveryFeatureWriter {
             + " FOLDER/second.terms");
   }
 
-  /** Sends a file in each direction, and declines a finding. Earlier releases can do neither. */
+  /** Sends a file in each direction, and declines a finding. */
   private void handOverEvidence(String incident) throws IOException {
-    if (site.attempt("south", "incident transfers " + incident).code() != 0) {
-      return;
-    }
     site.awaitConfirmedRecord();
-    // An earlier release ignores received files, so they get an incident that is not compared.
     String other =
         site.run(
                 "south",
@@ -299,11 +288,8 @@ final class EveryFeatureWriter {
     takeOffEarly();
   }
 
-  /** Accepts the answer of a take-off check. Releases up to 0.8.0 have no such check. */
+  /** Accepts the answer of a take-off check. */
   private void takeOffEarly() throws Exception {
-    if (site.attempt("south", "notice take-offs").code() != 0) {
-      return;
-    }
     site.run(
         "south",
         "notice declare --category transit --label READY --at '44 N 4 E' --radius 5NM"
@@ -320,11 +306,8 @@ final class EveryFeatureWriter {
     site.run("south", "notice take-off " + flight + " now");
   }
 
-  /** Leaves one aircraft released, and another one airborne. Earlier releases have no strips. */
+  /** Leaves one aircraft released, and another one airborne. */
   private void useStrips(FakeTakServer tak) throws Exception {
-    if (site.attempt("south", "aircraft list").code() != 0) {
-      return;
-    }
     site.await(
         "south",
         "aircraft list",

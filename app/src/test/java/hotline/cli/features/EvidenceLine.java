@@ -41,11 +41,11 @@ final class EvidenceLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     writeRecording(site);
     site.edit("south/hotline.toml", text -> text + SETTINGS);
     site.start("east", "south");
-    site.agreeOnTerms("--set rules=4 --category transit");
+    site.agreeOnTerms("--category transit");
     site.openLine();
     Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     site.run("south", "feed start tower");
@@ -57,11 +57,7 @@ final class EvidenceLine {
             "south",
             "incident open --at '42 N 5 E' --start %s --end %s 'Near pass' 'It hovered.'"
                 .formatted(start, Instant.now()));
-    // In release 0.8.0, this command fails without these two options.
-    site.await(
-        "south",
-        "incident tracks --near '42 N 5 E' --start " + start + " " + incident,
-        all -> all.toString().contains(OWN_ADDRESS));
+    site.await("south", "incident tracks " + incident, all -> all.toString().contains(OWN_ADDRESS));
     site.run("south", "incident attach-tracks " + incident + " " + OWN_ADDRESS);
     site.run("south", "feed stop tower");
     site.awaitConfirmedRecord();
@@ -84,10 +80,10 @@ final class EvidenceLine {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  static void assertOpensWhole(LineSite site) throws Exception {
     site.relocate();
     site.start("east", "south");
-    Reading.assertUnchanged(site, 4, isOlder);
+    Reading.assertUnchanged(site, 4);
     awaitBackstopFinding(site);
 
     String show = "incident show " + site.run("east", "incident list").at("/0/by/id").asString();

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Records the fixtures {@code folders.zip}, the other ZIP files of lines, {@code openapi.json} and
- * {@code cli.txt} of a release. The arguments are the release's {@code hotline.jar}, and a new
- * folder for the results.
+ * Records the ZIP files, {@code openapi.json} and {@code cli.txt} of a release. The arguments are
+ * the release's {@code hotline.jar}, a new folder for the results, and the names of the ZIP files
+ * that are wanted besides {@code folders}, without their extension.
  */
 final class FixtureRecorder {
   private static final Pattern SUBCOMMAND_PATTERN = Pattern.compile("(?m)^  ([a-z][a-z-]*)");
@@ -29,44 +29,34 @@ final class FixtureRecorder {
 
   private FixtureRecorder() {}
 
-  /** Writes a line into the empty folder of a site, and stops its nodes. */
-  private interface LineWriter {
-    void write(LineSite site) throws Exception;
-  }
-
   public static void main(String[] args) throws Exception {
     Path results = Files.createDirectory(Path.of(args[1]).toAbsolutePath());
-    Path line = Files.createDirectory(results.resolve("line"));
-    try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]));
-        LineSite site = new LineSite(new WithSmallBackups(release, line), line)) {
-      recordLine(release, results, "trial", each -> TrialFixture.write(release, each));
-      recordLine(release, results, "evidence", EvidenceLine::write);
-      recordLine(release, results, "broad", BroadLine::write);
-      recordLine(release, results, "sorties", SortieLine::write);
-      recordLine(release, results, "strips", StripLine::write);
-      recordLine(release, results, "rules-4", Rules4Line::write);
-      recordLine(release, results, "urgent-profile", UrgentProfileLine::write);
-      recordLine(release, results, "sharing", SharingWriter::write);
-      EveryFeatureWriter.write(site);
-      pack(line, results.resolve("folders.zip"));
-      recordLine(release, results, "traffic", TrafficLine::write);
+    List<String> names = List.of(args).subList(2, args.length);
+    try (ReleaseBuild release = new ReleaseBuild(Path.of(args[0]))) {
+      if (names.contains("trial")) {
+        Path folder = Files.createDirectory(results.resolve("trial"));
+        TrialFixture.write(release, folder);
+        pack(folder);
+      }
+      for (FixtureLine line : FixtureLine.values()) {
+        if (line == FixtureLine.FOLDERS || names.contains(line.fileName())) {
+          Path folder = Files.createDirectory(results.resolve(line.fileName()));
+          try (LineSite site = new LineSite(new WithSmallBackups(release, folder), folder)) {
+            line.write(site);
+          }
+          pack(folder);
+        }
+      }
       System.out.println("The time at which the stored data is valid: " + Instant.now());
-      site.start("east");
-      String token = "Bearer " + site.read("east/api.token");
-      Files.writeString(
-          results.resolve("openapi.json"),
-          site.visit("east").get("/line/v1/openapi.json", "Authorization", token).body());
+      try (LineSite site = new LineSite(release, results.resolve("folders"))) {
+        site.start("east");
+        String token = "Bearer " + site.read("east/api.token");
+        Files.writeString(
+            results.resolve("openapi.json"),
+            site.visit("east").get("/line/v1/openapi.json", "Authorization", token).body());
+      }
       Files.writeString(results.resolve("cli.txt"), collectHelp(release, ""));
     }
-  }
-
-  private static void recordLine(Build release, Path results, String name, LineWriter writer)
-      throws Exception {
-    Path folder = Files.createDirectory(results.resolve(name));
-    try (LineSite site = new LineSite(release, folder)) {
-      writer.write(site);
-    }
-    pack(folder, results.resolve(name + ".zip"));
   }
 
   /** A release whose backups contain no repeated tiles. */
@@ -119,7 +109,9 @@ final class FixtureRecorder {
     return all.toString();
   }
 
-  private static void pack(Path folder, Path file) throws IOException {
+  /** Writes the contents of a folder to a ZIP file beside it. */
+  private static void pack(Path folder) throws IOException {
+    Path file = Path.of(folder + ".zip");
     deleteRepeatedTiles(folder);
     Map<String, Boolean> options = Map.of("create", true, "enablePosixFileAttributes", true);
     try (FileSystem zip = FileSystems.newFileSystem(file, options);

@@ -106,7 +106,7 @@ final class LineSite implements Closeable {
   record HostAddresses(String pages, String peers) {}
 
   /** Creates the data folders of a line that East hosts and South follows. */
-  HostAddresses foundEastSouthLine(String options) throws IOException {
+  HostAddresses foundEastSouthLine() throws IOException {
     String hostAddress = freeAddress();
     String hostPages = freeAddress();
     String follower = freeAddress();
@@ -121,7 +121,7 @@ final class LineSite implements Closeable {
             + hostAddress);
     run("east", "party add FOLDER/south.party");
     run("south", "party add FOLDER/east.party");
-    run("east", "line found --out FOLDER/line.genesis East-South " + options);
+    run("east", "line found --out FOLDER/line.genesis East-South");
     run("south", "line join FOLDER/line.genesis");
     edit("east/hotline.toml", text -> text + "\n[peers]\nsouth = \"https://" + follower + "\"\n");
     return new HostAddresses(hostPages, hostAddress);

@@ -63,7 +63,7 @@ record Reading(String party, String command, JsonNode output) {
   }
 
   /** Repeats the saved commands until they agree, because a node loads some of its state lazily. */
-  static void assertUnchanged(LineSite site, int countMin, boolean isOlder) throws IOException {
+  static void assertUnchanged(LineSite site, int countMin) throws IOException {
     List<Reading> pending = new ArrayList<>(loadAll(site));
     assertThat(pending).hasSizeGreaterThanOrEqualTo(countMin);
     List<String> differences = new ArrayList<>();
@@ -74,7 +74,7 @@ record Reading(String party, String command, JsonNode output) {
               differences.clear();
               for (Reading each : List.copyOf(pending)) {
                 JsonNode output = site.await(each.party(), each.command(), _ -> true);
-                if (!differences.addAll(each.findDifferences(output, isOlder))) {
+                if (!differences.addAll(each.findDifferences(output))) {
                   pending.remove(each);
                 }
               }
@@ -90,13 +90,8 @@ record Reading(String party, String command, JsonNode output) {
         .toList();
   }
 
-  /**
-   * Returns how another build's output differs from the saved one.
-   *
-   * @param isOlder whether that build is older, so that it may lack members; a newer one may only
-   *     add members
-   */
-  List<String> findDifferences(JsonNode other, boolean isOlder) {
+  /** Returns how a later build's output differs from the saved one. It may add members. */
+  List<String> findDifferences(JsonNode other) {
     List<String> differences = new ArrayList<>();
     if (command.equals("conflict locks")) {
       // A later build may restrict more flights, but none may lose a lock.
@@ -106,7 +101,7 @@ record Reading(String party, String command, JsonNode output) {
           .forEach(lock -> differences.add("the lock " + lock + " is missing from " + other));
       return differences;
     }
-    compare(party + ": " + command + ": ", output, other, isOlder, differences);
+    compare(party + ": " + command + ": ", output, other, differences);
     return differences;
   }
 
@@ -154,31 +149,27 @@ record Reading(String party, String command, JsonNode output) {
   }
 
   /** Returns whether two arrays are equally long. A later build may append import settings. */
-  private static boolean haveComparableLengths(
-      String path, JsonNode saved, JsonNode other, boolean isOlder) {
+  private static boolean haveComparableLengths(String path, JsonNode saved, JsonNode other) {
     return saved.size() == other.size()
-        || (path.endsWith("/mapping") && isOlder == (other.size() < saved.size()));
+        || (path.endsWith("/mapping") && other.size() > saved.size());
   }
 
   private static void compare(
-      String path, JsonNode saved, JsonNode other, boolean isOlder, List<String> differences) {
+      String path, JsonNode saved, JsonNode other, List<String> differences) {
     if (saved.isObject() && other.isObject()) {
       saved.forEachEntry((name, value) -> {
-        if (!VOLATILE_PATH_PATTERN.matcher(path + "/" + name).matches()
-            && (other.has(name) || !isOlder)) {
-          compare(path + "/" + name, value, other.path(name), isOlder, differences);
+        if (!VOLATILE_PATH_PATTERN.matcher(path + "/" + name).matches()) {
+          compare(path + "/" + name, value, other.path(name), differences);
         }
       });
-    } else if (saved.isArray()
-        && other.isArray()
-        && haveComparableLengths(path, saved, other, isOlder)) {
+    } else if (saved.isArray() && other.isArray() && haveComparableLengths(path, saved, other)) {
       for (int i = 0; i < Math.min(saved.size(), other.size()); i++) {
-        compare(path + "/" + i, saved.get(i), other.get(i), isOlder, differences);
+        compare(path + "/" + i, saved.get(i), other.get(i), differences);
       }
     } else if (!saved.equals(other)
         && !isSameRoundedTime(path, saved, other)
-        && !isSamePlace(path, isOlder ? saved : other, isOlder ? other : saved)
-        && !isLabelOfEndedFlight(path, isOlder ? saved : other, isOlder ? other : saved)
+        && !isSamePlace(path, other, saved)
+        && !isLabelOfEndedFlight(path, other, saved)
         && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
             && saved.isString()
             && other.isString())) {

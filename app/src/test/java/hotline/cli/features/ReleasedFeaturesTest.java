@@ -1,7 +1,11 @@
 package hotline.cli.features;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hotline.testkit.GateTest;
 import hotline.testkit.Released;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -13,7 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Checks that the current build opens a line on which a release has used every feature. */
+/**
+ * Checks that the current build opens the lines on which the releases have used their features.
+ * Each test names the releases that have recorded its line.
+ */
 @GateTest
 @Timeout(600)
 class ReleasedFeaturesTest {
@@ -26,39 +33,40 @@ class ReleasedFeaturesTest {
       site.edit(
           "south/sessions.json",
           text -> text.replaceAll("(\"(?:opened|acted)\" ?: ?\")[^\"]+", "$1" + Instant.now()));
-      EveryFeatureCheck.assertOpensWhole(site, false);
+      EveryFeatureCheck.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_4_0")
+  @EnumSource(from = "V0_4_0", to = "V0_9_0")
   void lineUnderRules3OpensWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("sharing.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
       SharingCheck.assertOpensWhole(site);
+      assertThat(site.run("south", "rules").get("inForce").asInt()).isEqualTo(3);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_5_0")
+  @EnumSource(from = "V0_5_0", to = "V0_9_0")
   void lineUnderRules4OpensWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("rules-4.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      Rules4Line.assertOpensWhole(site, false);
+      Rules4Line.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_5_0")
+  @EnumSource(from = "V0_5_0", to = "V0_9_0")
   void lineWithTheUrgentProfileOpensWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("urgent-profile.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      UrgentProfileLine.assertOpensWhole(site, false);
+      UrgentProfileLine.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_6_0")
+  @EnumSource(from = "V0_6_0", to = "V0_9_0")
   void storedDangersAndCrossingsOpenWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("traffic.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
@@ -67,25 +75,25 @@ class ReleasedFeaturesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_7_0")
+  @EnumSource(from = "V0_7_0", to = "V0_9_0")
   void stripsAndReleasesOpenWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("strips.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      StripLine.assertOpensWhole(site, false);
+      StripLine.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_8_0")
+  @EnumSource(from = "V0_8_0", to = "V0_9_0")
   void broadAndRetimedFlightsOpenWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("broad.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      BroadLine.assertOpensWhole(site, false);
+      BroadLine.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_8_0")
+  @EnumSource(from = "V0_8_0", to = "V0_9_0")
   void transfersAndDeclinedFindingsOpenWhole(Released release, @TempDir Path folder)
       throws Exception {
     release.unpackZip("evidence.zip", folder);
@@ -99,22 +107,35 @@ class ReleasedFeaturesTest {
       }
     }
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      EvidenceLine.assertOpensWhole(site, false);
+      EvidenceLine.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_9_0")
+  @EnumSource(names = "V0_9_0")
   void sortiesAndTheirPrivateStateOpenWhole(Released release, @TempDir Path folder)
       throws Exception {
     release.unpackZip("sorties.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
-      SortieLine.assertOpensWhole(site, false);
+      SortieLine.assertOpensWhole(site);
     }
   }
 
   @ParameterizedTest
-  @EnumSource(from = "V0_7_0")
+  @EnumSource(names = "V0_10_0")
+  void takeOffsChangesAndArrangementsOpenWhole(Released release, @TempDir Path folder)
+      throws Exception {
+    release.unpackZip("changes.zip", folder);
+    try (FileSystem bundle = FileSystems.newFileSystem(folder.resolve("incident.zip"))) {
+      assertThat(Files.readString(bundle.getPath("BUNDLE"))).startsWith("hotline/4 ");
+    }
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      ChangesLine.assertOpensWhole(site);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_7_0", to = "V0_9_0")
   void trialRemainsATrial(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("trial.zip", folder);
     TrialFixture.assertOpensWhole(Build.Current.atTimeOf(release), folder);

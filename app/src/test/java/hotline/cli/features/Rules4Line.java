@@ -25,10 +25,10 @@ final class Rules4Line {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     site.start("east", "south");
     site.agreeOnTerms(
-        "--set rules=4 --category transit --zone 'valley=Valley=46 N 9 E;47 N 9 E;47 N 10 E"
+        "--category transit --zone 'valley=Valley=46 N 9 E;47 N 9 E;47 N 10 E"
             + "=0.5 NM=250 ft=SFC to FL050'");
     site.openLine();
     activateFlight(
@@ -71,10 +71,10 @@ final class Rules4Line {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  static void assertOpensWhole(LineSite site) throws Exception {
     site.relocate();
     site.start("east", "south");
-    Reading.assertUnchanged(site, 4, isOlder);
+    Reading.assertUnchanged(site, 4);
     assertThat(site.run("south", "rules").get("inForce").asInt()).isEqualTo(4);
     assertThat(site.run("south", "keep-out list").findValuesAsString("check"))
         .hasSize(2)

@@ -27,7 +27,7 @@ final class SharingCheck {
     Files.delete(site.path("east/tls/browser.pem"));
     site.start("east", "south");
     assertAll(
-        check::assertRules3AreInForce,
+        check::assertTermsProvideForSharing,
         check::assertBrowsersTrustTheNewCertificate,
         check::assertPositionsAreWhole,
         () -> site.await("south", "status todo", list -> hasSuspension(list, false)),
@@ -55,8 +55,7 @@ final class SharingCheck {
             SharingWriter.IDEMPOTENCY_KEY);
   }
 
-  private void assertRules3AreInForce() throws IOException {
-    assertThat(site.run("south", "rules").get("inForce").asInt()).isEqualTo(3);
+  private void assertTermsProvideForSharing() throws IOException {
     assertThat(site.run("south", "positions show").get("links").findValuesAsString("party"))
         .containsExactly("east");
   }

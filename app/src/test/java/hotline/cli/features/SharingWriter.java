@@ -22,9 +22,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Writes a small line under rules 3, with the stored data that release 0.4.0 introduced. {@link
- * SharingCheck} verifies that another build opens the result. The line of {@link EveryFeatureWriter}
- * stays under rules 2, because earlier releases must be able to open it.
+ * Writes a small line with the stored data that release 0.4.0 introduced. {@link SharingCheck}
+ * verifies that another build opens the result.
  *
  * <p>East hosts the line, sends positions, and has the authority for browsers. South receives the
  * positions, acknowledges a suspension, and is interrupted while it applies a plan.
@@ -41,7 +40,7 @@ final class SharingWriter {
 
   private SharingWriter(LineSite site) throws IOException {
     this.site = site;
-    host = site.foundEastSouthLine("--rules 3");
+    host = site.foundEastSouthLine();
   }
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
@@ -99,7 +98,7 @@ final class SharingWriter {
 
   private void agreeOnSharing() throws Exception {
     site.agreeOnTerms(
-        "--set rules=3 --category patrol --category transit"
+        "--category patrol --category transit"
             + " --set 'shared-positions=east = south = transit = 1 s = always = continue'");
     site.openLine();
   }

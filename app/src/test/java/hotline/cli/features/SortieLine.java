@@ -1,6 +1,5 @@
 package hotline.cli.features;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.zip.ZipFile;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -37,12 +35,12 @@ final class SortieLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     Files.writeString(site.path("password.txt"), SiteVisitor.PASSWORD);
     site.run("south", "officer add duty --role supervisor --password-file FOLDER/password.txt");
     site.start("east", "south");
     site.agreeOnTerms(
-        "--set rules=4 --category transit --levels-pattern alternate==alps"
+        "--category transit --levels-pattern alternate==alps"
             + " --zone 'alps=Alps=45 N 6 E;48 N 6 E;48 N 11 E;45 N 11 E'");
     site.openLine();
     LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
@@ -55,7 +53,8 @@ final class SortieLine {
     String gone = declare(site, "GONE", GONE_LEGS, "--broad --start " + soon);
     site.run("south", "notice ready " + gone);
     site.run("south", "notice take-off " + gone + " now");
-    exportIncident(site);
+    // Bundles before version 3 take the second column as the latitude.
+    exportIncident(site, "time,lon,lat\n%s,8.3,47.05\n%s,8.31,47.06\n");
 
     assertPrivateStateIsWhole(site);
     List<Reading> readings = new ArrayList<>();
@@ -72,10 +71,10 @@ final class SortieLine {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  static void assertOpensWhole(LineSite site) throws Exception {
     site.relocate();
     site.start("east", "south");
-    Reading.assertUnchanged(site, 6, isOlder);
+    Reading.assertUnchanged(site, 6);
     assertPrivateStateIsWhole(site);
 
     // The stored legs can be moved, and the broad sortie still has a private route.
@@ -114,13 +113,15 @@ final class SortieLine {
     assertThat(officer.get(path).body()).contains("id=\"legs\"", stay);
   }
 
-  /** Exports an incident with a track that only a bundle of version 3 draws correctly. */
-  private static void exportIncident(LineSite site) throws IOException {
+  /**
+   * Exports an incident with a track to {@code incident.zip}.
+   *
+   * @param track the format of a CSV file, whose two arguments are the times of its rows
+   */
+  static void exportIncident(LineSite site, String track) throws IOException {
     Instant end = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     Instant start = end.minusSeconds(10);
-    Files.writeString(
-        site.path("track.csv"),
-        "time,lon,lat\n%s,8.3,47.05\n%s,8.31,47.06\n".formatted(start, end));
+    Files.writeString(site.path("track.csv"), track.formatted(start, end));
     String incident =
         site.run("south", "incident open --start %s --end %s Pass Close.".formatted(start, end))
             .get("id")
@@ -132,14 +133,10 @@ final class SortieLine {
     site.awaitConfirmedRecord();
     site.run("south", "incident keep FOLDER/track.csv");
     site.await("south", "incident export --out FOLDER/incident.zip " + incident, _ -> true);
-    try (ZipFile bundle = new ZipFile(site.path("incident.zip").toFile())) {
-      assertThat(new String(bundle.getInputStream(bundle.getEntry("BUNDLE")).readAllBytes(), UTF_8))
-          .startsWith("hotline/3 ");
-    }
   }
 
   /** Declares one of South's sorties, and returns its entity id. */
-  private static String declare(LineSite site, String label, String legs, String options)
+  static String declare(LineSite site, String label, String legs, String options)
       throws IOException {
     site.run(
         "south",
@@ -149,7 +146,7 @@ final class SortieLine {
     return awaitFlight(site, label).get("entity").asString();
   }
 
-  private static JsonNode awaitFlight(LineSite site, String label) throws IOException {
+  static JsonNode awaitFlight(LineSite site, String label) throws IOException {
     String entity =
         site.await("south", "notice list", all -> all.findValuesAsString("label").contains(label))
             .valueStream()
@@ -161,7 +158,7 @@ final class SortieLine {
     return site.run("south", "notice show " + entity);
   }
 
-  private static Instant startOfRoute(JsonNode flight) {
+  static Instant startOfRoute(JsonNode flight) {
     return Instant.parse(flight.at("/broad/privateVolumes/0/start").asString());
   }
 }

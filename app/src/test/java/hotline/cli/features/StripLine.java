@@ -117,11 +117,11 @@ final class StripLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     writeRecording(site);
     site.edit("south/hotline.toml", text -> text + SETTINGS + RECORDING_SETTINGS);
     site.start("east", "south");
-    site.agreeOnTerms("--set rules=4 --category transit");
+    site.agreeOnTerms("--category transit");
     site.openLine();
     flyAndRelease(site);
     site.stop("south");
@@ -140,11 +140,11 @@ final class StripLine {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws Exception {
+  static void assertOpensWhole(LineSite site) throws Exception {
     site.relocate();
     site.start("east", "south");
     assertStoredStateIsShown(site);
-    Reading.assertUnchanged(site, 2, isOlder);
+    Reading.assertUnchanged(site, 2);
 
     // A stored strip can be released, and its successor gets a number that has never been used.
     long lastNumber = highestNumberOf(site.run("south", "aircraft list"));

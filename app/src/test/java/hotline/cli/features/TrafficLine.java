@@ -48,7 +48,7 @@ final class TrafficLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 4");
+    site.foundEastSouthLine();
     addFeed(site, "east", new Aircraft("4b0007", "SHARED", 47, 8.2, 12_000, 120));
     addFeed(
         site,
@@ -61,7 +61,7 @@ final class TrafficLine {
         new Aircraft("4b0006", "CROSS", 48.98, 8.5, 18_000, 450));
     site.start("east", "south");
     site.agreeOnTerms(
-        "--set rules=4 --category transit"
+        "--category transit"
             + " --set 'shared-positions=east = south = transit = 1 s = always = continue'"
             + " --set 'lines=river = The River = line = 49 N 8.4 E; 49 N 8.6 E"
             + " = left south = right east'");

@@ -10,10 +10,10 @@ import java.nio.file.Path;
 final class TrialFixture {
   private TrialFixture() {}
 
-  /** Writes the trial into the empty folder of a site. Its feed receives nothing. */
-  static void write(ReleaseBuild release, LineSite site) throws IOException {
+  /** Writes the trial into an empty folder. Its feed receives nothing. */
+  static void write(ReleaseBuild release, Path folder) throws IOException {
     String source = "cat062://" + LineSite.freeAddress();
-    release.startServer(site.path("trial"), "trial", source, "--ours", "HAWK1").close();
+    release.startServer(folder.resolve("trial"), "trial", source, "--ours", "HAWK1").close();
   }
 
   /** Starts the trial's node and runs all checks. */

@@ -15,7 +15,7 @@ final class UrgentProfileLine {
 
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
-    site.foundEastSouthLine("--rules 2");
+    site.foundEastSouthLine();
     site.edit("east/hotline.toml", text -> text + "[profiles]\nsouth = \"urgent\"\n");
     site.start("east", "south");
     site.agreeOnTerms("--category transit");
@@ -34,10 +34,10 @@ final class UrgentProfileLine {
   }
 
   /** Starts the site's nodes and runs all checks. */
-  static void assertOpensWhole(LineSite site, boolean isOlder) throws IOException {
+  static void assertOpensWhole(LineSite site) throws IOException {
     site.relocate();
     site.start("east");
-    Reading.assertUnchanged(site, 2, isOlder);
+    Reading.assertUnchanged(site, 2);
     assertThat(site.attempt("east", "message send text Hello.").toString())
         .contains("urgent-profile");
 

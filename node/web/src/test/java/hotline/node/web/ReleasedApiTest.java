@@ -6,6 +6,7 @@ import hotline.testkit.GateTest;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Tests that a client written for a released API still works with the current one. */
+/**
+ * Tests that a client written for the API of the latest release still works with the current one,
+ * apart from the intended removals.
+ */
 class ReleasedApiTest {
   @TempDir private Path folder;
 
@@ -25,26 +29,15 @@ class ReleasedApiTest {
       currentDocument =
           JsonMapper.shared().readTree(web.getWithToken("/line/v1/openapi.json").body());
     }
-    // In release 0.1.0, the OpenAPI document wrongly described the request bodies of the close and
-    // reopen operations with the response schema Closing, whose Java class had the same name. The
-    // node has always rejected that schema's members "by" and "step" in a request, so their removal
-    // breaks no client. The response schema is still named Closing.
-    assertThat(
-            ApiCompatibility.findBreakingChanges(
-                releasedDocumentWithReplacement("", ""), currentDocument))
-        .filteredOn(each -> !each.matches("Closing[.](by|step) is gone"))
-        .containsOnly(
-            "Closing is renamed to FileCloseRequest", "Closing is renamed to FileReopenRequest");
-    for (Released release : Released.values()) {
-      JsonNode document = JsonMapper.shared().readTree(release.readText("openapi.json"));
-      if (release != Released.V0_1_0) {
-        assertThat(ApiCompatibility.findBreakingChanges(document, currentDocument))
-            .as("%s", release)
-            .isEmpty();
+    JsonNode released = releasedDocumentWithReplacement("", "");
+    List<String> broken =
+        new ArrayList<>(ApiCompatibility.findBreakingChanges(released, currentDocument));
+    for (String schema : released.at("/components/schemas").propertyNames()) {
+      if (!currentDocument.at("/components/schemas").has(schema)) {
+        broken.add("the schema " + schema + " is gone");
       }
-      assertThat(currentDocument.at("/components/schemas").propertyNames())
-          .containsAll(document.at("/components/schemas").propertyNames());
     }
+    assertThat(broken).hasSameElementsAs(Released.intendedRemovals("api"));
   }
 
   /**
@@ -89,16 +82,16 @@ class ReleasedApiTest {
         "\"name\":\"limit\"", "\"name\":\"most\"", "get /line/v1/messages?limit is gone");
     assertBreakingChangeReported("\"overdue\":{", "\"late\":{", "Due.overdue is gone");
     assertBreakingChangeReported(
-        "\"ceiling\":{\"type\":\"integer\"}",
-        "\"ceiling\":{\"type\":\"string\"}",
+        "\"ceiling\":{\"type\":\"integer\"",
+        "\"ceiling\":{\"type\":\"string\"",
         "Band.ceiling was [integer] and is [string]");
     assertBreakingChangeReported(
         "\"enum\":[\"OPEN\",\"CLEARED\",\"UNABLE\"]",
         "\"enum\":[\"OPEN\",\"CLEARED\",\"NOBODY\"]",
         "Conflict.state was one of [CLEARED, OPEN, UNABLE] and is one of [CLEARED, NOBODY, OPEN]");
     assertBreakingChangeReported(
-        "\"words\":{\"type\":\"string\"}",
-        "\"words\":{\"type\":[\"string\",\"null\"]}",
+        "\"words\":{\"type\":\"string\"",
+        "\"words\":{\"type\":[\"string\",\"null\"]",
         "Due.words may newly be null");
     assertBreakingChangeReported(
         "\"required\":[\"toOfficer\"",
@@ -118,6 +111,6 @@ class ReleasedApiTest {
   private static JsonNode releasedDocumentWithReplacement(String original, String replacement)
       throws IOException {
     return JsonMapper.shared()
-        .readTree(Released.V0_1_0.readText("openapi.json").replace(original, replacement));
+        .readTree(Released.latest().readText("openapi.json").replace(original, replacement));
   }
 }

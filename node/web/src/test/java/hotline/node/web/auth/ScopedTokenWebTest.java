@@ -147,13 +147,11 @@ class ScopedTokenWebTest {
   @Test
   void tableListsOnlyServedRoutesAndEveryReleasedQuery() throws Exception {
     assertThat(servedRoutes()).containsAll(ScopeTable.SCOPES_BY_ROUTE.keySet());
-    for (Released release : Released.values()) {
-      assertThat(routesOf(release.readText("openapi.json")))
-          .filteredOn(route -> route.startsWith("GET "))
-          .filteredOn(route -> !route.matches("GET /(calls/./(audio|proof.*)|positions.*)"))
-          .isNotEmpty()
-          .isSubsetOf(ScopeTable.SCOPES_BY_ROUTE.keySet());
-    }
+    assertThat(routesOf(Released.latest().readText("openapi.json")))
+        .filteredOn(route -> route.startsWith("GET "))
+        .filteredOn(route -> !route.matches("GET /(calls/./(audio|proof.*)|positions.*)"))
+        .isNotEmpty()
+        .isSubsetOf(ScopeTable.SCOPES_BY_ROUTE.keySet());
     assertThat(servedRoutes())
         .filteredOn(route -> route.matches("POST /(tickets|layers)|GET /calls/./(audio|proof.*)"))
         .as("routes that yield a credential or a recording")
