@@ -145,9 +145,9 @@ class SourceConventionsTest {
             .map(file -> file.getFileName().toString().replace(".java", ""))
             .toList();
     Set<String> seen = new HashSet<>();
-    // Each of the last three names belongs to two released classes, which cannot be renamed.
+    // The last name belongs to two released classes, which cannot be renamed.
     assertThat(names.stream().filter(name -> !seen.add(name)))
-        .containsOnly("package-info", "Ellipsoid", "Minima", "Parsed");
+        .containsOnly("package-info", "Parsed");
   }
 
   @Test

@@ -40,18 +40,6 @@ public final class LossSearch {
     return compareAllPairs(first, second, (one, other) -> lossOverCommonPeriod(one, other, minima));
   }
 
-  /** Calls {@link #atInstants(List, List, Minima)}. This overload is retained for compatibility. */
-  public static List<Loss> atInstants(
-      List<RecordedTrack> first, List<RecordedTrack> second, hotline.traffic.Minima minima) {
-    return atInstants(first, second, minima.asMinima());
-  }
-
-  /** Calls {@link #continuous(List, List, Minima)}. This overload is retained for compatibility. */
-  public static List<Loss> continuous(
-      List<RecordedTrack> first, List<RecordedTrack> second, hotline.traffic.Minima minima) {
-    return continuous(first, second, minima.asMinima());
-  }
-
   private static List<Loss> compareAllPairs(
       List<RecordedTrack> first,
       List<RecordedTrack> second,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import hotline.traffic.asterix.Asterix;
-import hotline.traffic.csv.RecordedLine;
+import hotline.traffic.csv.SingleRow;
 import hotline.traffic.modes.BeastStream;
 import hotline.traffic.modes.ModeS;
 import hotline.traffic.modes.ModeSReports;
@@ -42,7 +42,8 @@ class DecoderFuzzTest {
       case 5 -> assertReportsCanBeTracked(AircraftJson.decode(rest, NOW_US).reports());
       case 6 -> decodeCapture(rest);
       default ->
-          assertThat(RecordedLine.parse(new String(rest, StandardCharsets.UTF_8))).isNotNull();
+          assertReportsCanBeTracked(
+              SingleRow.read(new String(rest, StandardCharsets.UTF_8)).stream().toList());
     }
   }
 

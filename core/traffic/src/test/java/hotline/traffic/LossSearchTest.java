@@ -3,6 +3,7 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hotline.airspace.Minima;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import hotline.airspace.Minima;
 import hotline.traffic.asterix.Asterix;
 import hotline.traffic.modes.BeastClock;
 import hotline.traffic.modes.BeastStream;

@@ -3,6 +3,7 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hotline.airspace.Minima;
 import hotline.testkit.Chance;
 import hotline.traffic.RecordedTraffic.Reject;
 import java.util.List;

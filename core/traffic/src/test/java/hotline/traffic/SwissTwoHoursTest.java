@@ -2,6 +2,7 @@ package hotline.traffic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.Minima;
 import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package hotline.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
-import hotline.traffic.csv.RecordedLine;
+import hotline.traffic.csv.SingleRow;
 import hotline.traffic.readsb.AircraftJson;
 import hotline.traffic.report.TargetReport;
 import hotline.traffic.sbs.SbsLine;
@@ -125,8 +125,8 @@ class UnreadableFieldsTest {
   @ParameterizedTest
   @ValueSource(ints = {2, 6, 7, 8, 9, 10})
   void optionalCellOfATableCostsOnlyItself(int column) {
-    RecordedLine expected = RecordedLine.parse(withColumn(CSV, column, ""));
-    assertThat(expected).isInstanceOf(RecordedLine.Row.class);
-    assertAlways(chance -> RecordedLine.parse(withColumn(CSV, column, garbage(chance))), expected);
+    TargetReport expected = SingleRow.read(withColumn(CSV, column, "")).orElseThrow();
+    assertAlways(
+        chance -> SingleRow.read(withColumn(CSV, column, garbage(chance))).orElseThrow(), expected);
   }
 }

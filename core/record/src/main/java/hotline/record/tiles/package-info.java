@@ -3,9 +3,8 @@
  * copies.
  *
  * <p>{@link hotline.record.tiles.LogStore} is a party's own copy, with a single writer. {@link
- * hotline.record.tiles.VerifiedLog} reads any copy against a checkpoint, and {@link
- * hotline.record.tiles.LogVerifier} checks an entire log. None of them may ever return data that
- * does not hash to the root for which it was requested.
+ * hotline.record.tiles.VerifiedLog} reads any copy against a checkpoint. Neither may ever return
+ * data that does not hash to the root for which it was requested.
  */
 @NullMarked
 package hotline.record.tiles;

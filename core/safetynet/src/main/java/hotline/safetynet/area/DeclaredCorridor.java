@@ -1,11 +1,11 @@
 package hotline.safetynet.area;
 
 import hotline.airspace.Datum;
+import hotline.airspace.Ellipsoid;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
 import hotline.airspace.TimeInterval;
 import hotline.line.commitment.ExactVolume;
-import hotline.traffic.report.Ellipsoid;
 import hotline.traffic.watch.AircraftState;
 import java.util.ArrayList;
 import java.util.Collection;

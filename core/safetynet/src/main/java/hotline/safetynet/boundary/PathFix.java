@@ -1,10 +1,10 @@
 package hotline.safetynet.boundary;
 
 import hotline.airspace.Datum;
+import hotline.airspace.Ellipsoid;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.safetynet.flight.PositionFix;
-import hotline.traffic.report.Ellipsoid;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Advice;

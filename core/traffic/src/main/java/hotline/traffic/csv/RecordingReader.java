@@ -32,7 +32,7 @@ public final class RecordingReader {
   private static final Column VERTICAL_RATE_COLUMN = new Column("vertical_rate_fpm", false);
   private static final Column ON_GROUND_COLUMN = new Column("on_ground", false);
   private static final Column SQUAWK_COLUMN = new Column("squawk", false);
-  static final List<Column> COLUMNS =
+  private static final List<Column> COLUMNS =
       List.of(
           TIME_COLUMN,
           AIRCRAFT_COLUMN,

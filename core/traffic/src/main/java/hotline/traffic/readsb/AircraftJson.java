@@ -42,8 +42,6 @@ public record AircraftJson(List<TargetReport> reports, Map<Reject, Long> rejects
     MALFORMED,
     /** An aircraft has no valid address, or a position that cannot be read. */
     BAD_AIRCRAFT,
-    /** No longer used, but retained for compatibility. */
-    NO_ADDRESS,
     /** The file has more than {@link #AIRCRAFT_MAX} aircraft. */
     TOO_MANY,
     /**

@@ -57,11 +57,6 @@ public final class ConflictSearch {
     sliceCount = (int) Math.ceil(lookAheadS / TIME_SLICE_S);
   }
 
-  /** Creates a search with the older minima class. This overload is retained for compatibility. */
-  public ConflictSearch(hotline.traffic.Minima minima, int lookAheadS) {
-    this(minima.asMinima(), lookAheadS);
-  }
-
   /**
    * A pair of aircraft that have lost separation or will lose it.
    *

@@ -105,11 +105,6 @@ public final class LiveWatch {
     minimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
   }
 
-  /** Creates a watch with the older minima class. This overload is retained for compatibility. */
-  public LiveWatch(hotline.traffic.Minima minima, int lookAheadS) {
-    this(minima.asMinima(), lookAheadS);
-  }
-
   /**
    * Supplies the separation minima for each location. It must always return the same result for the
    * same arguments.
@@ -128,26 +123,6 @@ public final class LiveWatch {
     default boolean hasZonesWithLevels() {
       return false;
     }
-  }
-
-  /** The older form of {@link MinimaByPlace}, retained for compatibility. */
-  @FunctionalInterface
-  public interface Areas {
-    /** Returns the minima at the given position and pressure altitude. */
-    hotline.traffic.Minima at(long latNanodegrees, long lngNanodegrees, int pressureFt);
-  }
-
-  /**
-   * Sets the minima like {@link #minima}, using the older types. This method is retained for
-   * compatibility.
-   */
-  public void areas(hotline.traffic.Minima largestMinima, Areas minimaByPosition) {
-    minima(
-        largestMinima.asMinima(),
-        (place, pressureFt) ->
-            minimaByPosition
-                .at(place.latNanodegrees(), place.lngNanodegrees(), pressureFt)
-                .asMinima());
   }
 
   /**

@@ -382,7 +382,8 @@ public final class PairAdvisor {
           0,
           given.withdrawnSize(),
           false,
-          given.change());
+          given.change(),
+          null);
     }
     ActionPaths formation = pathsOf(scene, own, own.getFirst());
     List<Advice> outcomes = new ArrayList<>();

@@ -45,23 +45,13 @@ public record Replay(
    *     flown path and shifted by up to {@link SyntheticDeclarations#TIME_SHIFT_MAX_S} s; the
    *     straight-line baseline never does
    */
-  public record Settings(
-      hotline.traffic.Minima minima, int lookAheadS, int aboveFt, boolean declared) {
+  public record Settings(Minima minima, int lookAheadS, int aboveFt, boolean declared) {
     /** Rejects a look-ahead that is out of range. */
     public Settings {
       if (lookAheadS < 10 || lookAheadS > 600) {
         throw new IllegalArgumentException(
             "the look-ahead must be 10 s to 600 s, not " + lookAheadS);
       }
-    }
-
-    /** Creates settings from {@link hotline.airspace.Minima}. */
-    public Settings(Minima minima, int lookAheadS, int aboveFt, boolean declared) {
-      this(
-          new hotline.traffic.Minima(minima.horizontalMm(), Math.toIntExact(minima.verticalFeet())),
-          lookAheadS,
-          aboveFt,
-          declared);
     }
   }
 
@@ -131,7 +121,7 @@ public record Replay(
 
     ReplayPass(List<Flight> flights, Settings settings) {
       this.settings = settings;
-      Minima minima = settings.minima().asMinima();
+      Minima minima = settings.minima();
 
       declaredPaths =
           SyntheticDeclarations.synthesisePaths(settings.declared() ? flights : List.of());

@@ -1,9 +1,13 @@
 package hotline.traffic.csv;
 
+import static hotline.traffic.csv.RecordingReader.Reject.IMPOSSIBLE;
+import static hotline.traffic.csv.RecordingReader.Reject.MALFORMED;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import hotline.testkit.Chance;
 import hotline.traffic.report.Place;
+import hotline.traffic.report.TargetReport;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +25,8 @@ class RecordingReaderTest {
       "10,4b1805,46.125,-7.5,35000,0,x\n20,4b1805,46.25,-7.625,35000,0,x\n";
   private static final String PLAIN_CSV = HEADER_ROW + DATA_ROWS;
   private static final String GERMAN_LOCALE_CSV = PLAIN_CSV.replace(',', ';').replace('.', ',');
+  private static final String FULL_ROW =
+      "1633608001,398564,AFR9455,48.363399,1.413478,20250,385.0,16.27,-2560,0,1054";
 
   private final List<String> problemMessages = new ArrayList<>();
 
@@ -34,6 +40,59 @@ class RecordingReaderTest {
       rows.add(row);
     }
     return rows;
+  }
+
+  @Test
+  void eachColumnIsRead() {
+    assertThat(SingleRow.read(FULL_ROW))
+        .contains(
+            new TargetReport(
+                1_633_608_001_000_000L,
+                null,
+                "398564",
+                "AFR9455",
+                "1054",
+                new Place(48_363_399_000L, 1_413_478_000L),
+                20_250,
+                null,
+                null,
+                385_000,
+                16_270,
+                -2_560,
+                false));
+    assertThat(SingleRow.read("1633608001.5,398564,,48.3,1.4,,,,,,"))
+        .contains(
+            new TargetReport.Builder(1_633_608_001_500_000L)
+                .aircraft(0x398564)
+                .place(new Place(48_300_000_000L, 1_400_000_000L))
+                .build());
+  }
+
+  @Test
+  void invalidRowsAreRejectedWithMatchingReason() {
+    List<RecordingReader.Reject> reasons = new ArrayList<>();
+    for (String row :
+        List.of(
+            FULL_ROW.replace("20250", "high"), FULL_ROW + ",", FULL_ROW.replace("48.", "98."))) {
+      assertThat(SingleRow.read(row, problem -> reasons.add(problem.reason()))).isEmpty();
+    }
+    assertThat(reasons).containsExactly(MALFORMED, MALFORMED, IMPOSSIBLE);
+  }
+
+  @Test
+  void corruptedRowNeverCausesAnException() {
+    Chance.seeds()
+        .forEach(seed -> {
+          Chance chance = Chance.of(seed);
+          StringBuilder row = new StringBuilder(FULL_ROW);
+          for (long i = chance.between(0, 5); i > 0; i--) {
+            row.setCharAt(
+                (int) chance.between(0, row.length() - 1), (char) chance.between(0, 0xffff));
+          }
+          assertThatNoException()
+              .as("seed %d", seed)
+              .isThrownBy(() -> SingleRow.read(row.toString()));
+        });
   }
 
   @Test

@@ -35,7 +35,8 @@ class AdviceTextTest {
     Advice outcome =
         new Advice(
             "a", manoeuvre, 360, target, Advice.Effect.SOLVES, List.of(), List.of(point, point));
-    AircraftAdvice advice = new AircraftAdvice("a", action, outcome, 0, null, remaining, 0, false);
+    AircraftAdvice advice =
+        new AircraftAdvice("a", action, outcome, 0, null, remaining, 0, false, null, null);
     assertThat(AdviceText.describe(advice, Surroundings.UNKNOWN)).hasToString(onCard);
     assertThat(AlertText.describeAction(action)).hasToString(inWarning);
   }

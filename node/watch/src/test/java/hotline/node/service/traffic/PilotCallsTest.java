@@ -122,7 +122,16 @@ class PilotCallsTest {
             "a", manoeuvre, 360, target, Advice.Effect.SOLVES, List.of(), List.of(point, point));
     var advice =
         new AircraftAdvice(
-            "a", new AvoidingAction(manoeuvre, target), outcome, 0, null, remaining, 0, false);
+            "a",
+            new AvoidingAction(manoeuvre, target),
+            outcome,
+            0,
+            null,
+            remaining,
+            0,
+            false,
+            null,
+            null);
     return Objects.requireNonNull(
         PilotCalls.of(
             advice,

@@ -12,16 +12,16 @@ import java.util.Optional;
  * the log's key, and shares only hashing and file names with the writer. It does not check the
  * statements inside the entries.
  */
-public final class LogVerifier {
+final class LogVerifier {
   /** Receives each entry after it has been checked, in order. */
   @FunctionalInterface
-  public interface EntryConsumer {
+  interface EntryConsumer {
     /** Receives the verified entry at the given index. */
     void accept(long index, byte[] entry);
   }
 
   /** The result of the check. */
-  public sealed interface Verdict {
+  sealed interface Verdict {
     /** Every file that the checkpoint requires is present and intact. */
     record Whole(SignedCheckpoint checkpoint) implements Verdict {}
 
@@ -41,7 +41,7 @@ public final class LogVerifier {
   private final VerifierKey logKey;
 
   /** Creates a verifier for the files in {@code source}, given the log's key. */
-  public LogVerifier(TileSource source, VerifierKey logKey) {
+  LogVerifier(TileSource source, VerifierKey logKey) {
     this.source = source;
     this.logKey = logKey;
   }
@@ -51,7 +51,7 @@ public final class LogVerifier {
    *
    * @throws IOException if the source cannot be read, which does not imply that the log is damaged
    */
-  public Verdict verify(EntryConsumer consumer) throws IOException {
+  Verdict verify(EntryConsumer consumer) throws IOException {
     Optional<Parsed<SignedCheckpoint>> opened = source.checkpoint(logKey);
     if (opened.isEmpty()) {
       return damagedCheckpointVerdict("is missing");
