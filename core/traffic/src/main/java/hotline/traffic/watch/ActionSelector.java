@@ -35,7 +35,6 @@ final class ActionSelector {
 
   private static final double PRIORITY_BONUS = 0.2;
   private static final double PROTECTED_AIRSPACE_PENALTY = 0.4;
-  private static final double RELEASED_ADVICE_PENALTY = 0.8;
 
   /**
    * The amount by which a change of advice must increase the least distance between the pair, as a
@@ -237,7 +236,6 @@ final class ActionSelector {
   private @Nullable AvoidingAction selectFrom(
       List<AvoidingAction> candidates, List<ActionSelector> otherAlerts, boolean isLastResort) {
     List<AvoidingAction> conventional = geometry.conventionalActions();
-    List<AvoidingAction> released = null;
     ToDoubleFunction<AvoidingAction> ranking =
         each -> rank(each) + distanceSum(otherAlerts, each, 0);
     AvoidingAction best = null;
@@ -257,11 +255,6 @@ final class ActionSelector {
           || !otherAlerts.stream().allMatch(each -> each.tolerates(action))
           || leadsIntoHazard(action)) {
         continue;
-      }
-      released = released == null ? ReleasedAdvice.forOther(scene, geometry) : released;
-      if (!isCompatibleWithAll(action, released, /* isLastResort= */ false)
-          || ReleasedAdvice.couldShareLevel(action, picturesOfOtherNode)) {
-        rank -= RELEASED_ADVICE_PENALTY;
       }
       if (rank > bestAnywhereRank) {
         bestAnywhere = action;

@@ -206,7 +206,7 @@ final class PairGeometry {
   }
 
   /** Returns the conventional actions for each order that a node may give the two aircraft. */
-  List<AvoidingAction> conventionalActionsInAnyOrder() {
+  private List<AvoidingAction> conventionalActionsInAnyOrder() {
     List<AvoidingAction> all = new ArrayList<>(conventionalActions(true));
     all.addAll(conventionalActions(false));
     return all;
@@ -266,10 +266,9 @@ final class PairGeometry {
   }
 
   /**
-   * Returns whether {@link #self} descends if a climb and a descent are equally good. In that case,
-   * a node of release 0.3.0 or earlier advises its aircraft to climb. The aircraft with priority
-   * for changes of level therefore descends, except at low altitude, where the directions are
-   * exchanged.
+   * Returns whether {@link #self} descends if a climb and a descent are equally good. The aircraft
+   * with priority for changes of level descends, except at low altitude, where the directions are
+   * exchanged. Both nodes must apply the same rule, or they would choose the same direction.
    */
   private boolean prefersDescent() {
     double meanFt = (self.state.heightFt() + other.state.heightFt()) / 2 + heightErrorFt;

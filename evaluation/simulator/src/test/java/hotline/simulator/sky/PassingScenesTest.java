@@ -298,9 +298,13 @@ class PassingScenesTest extends OwnAircraftScenes {
 
   @Test
   void turnBeyondTheAdviceWithAnEscortInTrailSoundsOnceForTheNewAdvice() {
-    ours(250, 8_000).at(20).turnsTo(120, 1.5);
+    // Ours is added last, which gives it the higher address, and thus priority for turns.
     scene.aircraft("OTHER", 0, -0.7).flies(0, 250, 8_000).at(30).turnsTo(120, 1.5);
-    mustFallSilent(55, 120);
-    scene.assertSounds(10, 54, ALERT).hasSize(1);
+    SceneAircraft ours = ours(250, 8_000).at(20).turnsTo(120, 1.5);
+    scene.playUntil(5);
+    assertThat(scene.adviceFor(ours)).singleElement().asString().startsWith("TURN RIGHT 60");
+    mustFallSilent(75, 140);
+    scene.mustNotHaveSounded(10, 59, "");
+    scene.assertSounds(60, 74, ALERT).hasSize(1);
   }
 }
