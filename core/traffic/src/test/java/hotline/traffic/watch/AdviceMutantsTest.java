@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
 import hotline.testkit.MutantLoader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +19,8 @@ class AdviceMutantsTest {
       delimiter = '|',
       textBlock =
           """
-          ThirdAircraftCheck#approaches | return false | ClosedLoopAdviceTest#adviceBringsNoPairCloserAndResolvesCollisionCourses
+          ThirdAircraftCheck#approaches | return false | ClosedLoopAdviceTest#adviceKeepsItsResultsInASmallSample
+          ActionSelector#select | hotline.traffic.watch.ActionSelector.selectFallbackTurn > noFallbackTurn | ClosedLoopAdviceTest#adviceKeepsItsResultsInASmallSample
           ThirdAircraftCheck#forbids | return false | ClosedLoopAdviceTest#levellingOffKeepsTheAgreedMinimumFromAThirdAircraft
           PairGeometry#hasPriority | return true | PairAdvisorTest#lowerAddressDescendsAndHigherAddressTurnsRight
           ActionSelector#isInDirectionOfAny | return true | PairAdvisorTest#thirdAircraftForbidsTheDescentWithoutSelectingAClimb
@@ -31,5 +34,11 @@ class AdviceMutantsTest {
       throws ReflectiveOperationException {
     MutantLoader loader = new MutantLoader(PREFIX + mutatedMethod, change, getClass());
     assertThat(loader.isDetectedBy(PREFIX + test)).isTrue();
+  }
+
+  /** Replaces {@code ActionSelector.selectFallbackTurn} in a mutant. */
+  static ActionSelector.@Nullable Choice noFallbackTurn(
+      ActionSelector selector, List<ActionSelector> otherAlerts) {
+    return null;
   }
 }

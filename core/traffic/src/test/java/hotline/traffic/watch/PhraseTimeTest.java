@@ -116,7 +116,7 @@ class PhraseTimeTest {
   @GateTest
   @Test
   void twoLatePilotsRarelyEndCloserIfOneClimbs() {
-    assertThat(closerPairs(random -> pair(random, 70, 120, 25), true)).hasSizeLessThanOrEqualTo(3);
+    assertThat(closerPairs(random -> pair(random, 70, 120, 25), true)).hasSize(3);
   }
 
   /** The pair is on a collision course, and a third aircraft flies on an adjacent level. */
