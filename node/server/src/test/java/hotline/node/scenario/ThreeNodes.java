@@ -16,6 +16,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Times;
 import hotline.line.terms.Zone;
 import hotline.node.base.HeadlessNodes;
+import hotline.node.cache.CacheFolder;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.TlsConfig;
 import hotline.node.config.TrafficConfig;
@@ -24,6 +25,7 @@ import hotline.node.keys.PartyKeys;
 import hotline.node.order.DirectSequencer;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
+import hotline.node.store.NodeDatabase;
 import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.record.statement.Mode;
@@ -32,8 +34,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,10 +53,10 @@ public final class ThreeNodes implements AutoCloseable {
   public static final String SOUTH = "south";
   public static final String EAST = "east";
   private static final List<String> ALL_PARTIES = List.of(NORTH, SOUTH, EAST);
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 
   private final Path folder;
-  final SecureRandom random = new SecureRandom();
+  final SecureRandom random;
+  private final ScenarioTime time;
   private final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
   /**
@@ -79,7 +79,21 @@ public final class ThreeNodes implements AutoCloseable {
    */
   public ThreeNodes(Path folder, TrafficConfig northTrafficConfig, Times timeLimits)
       throws IOException {
+    this(folder, northTrafficConfig, timeLimits, ScenarioTime.simulated(3));
+  }
+
+  /** Starts a line on real threads and the system clock, like {@link TwoNodes#inRealTime}. */
+  public static ThreeNodes inRealTime(
+      Path folder, TrafficConfig northTrafficConfig, Times timeLimits) throws IOException {
+    return new ThreeNodes(folder, northTrafficConfig, timeLimits, ScenarioTime.real());
+  }
+
+  private ThreeNodes(
+      Path folder, TrafficConfig northTrafficConfig, Times timeLimits, ScenarioTime time)
+      throws IOException {
     this.folder = folder;
+    this.time = time;
+    random = time.random();
     this.northTrafficConfig = northTrafficConfig;
     for (String party : ALL_PARTIES) {
       for (String other : ALL_PARTIES) {
@@ -88,7 +102,7 @@ public final class ThreeNodes implements AutoCloseable {
               new LineFolder(dataFolder(party))
                   .importPartyFile(
                       LineFolder.exportPartyFile(
-                          config(other), keys(other), List.of(), InstantSource.system(), random));
+                          config(other), keys(other), List.of(), time.clock(), random));
         }
       }
     }
@@ -113,8 +127,16 @@ public final class ThreeNodes implements AutoCloseable {
         party,
         HeadlessNodes.start(
             config(party),
-            new Environment(InstantSource.system(), random, _ -> new InProcessTransport(), false)
-                .withSequencerFactory(DirectSequencer.factoryForCurrentSuite())));
+            new Environment(
+                time.clock(),
+                random,
+                _ -> new InProcessTransport(),
+                false,
+                time.threads(),
+                time.adapt(DirectSequencer.factoryForCurrentSuite()),
+                NodeDatabase.Opener.FILE_OPENER,
+                CacheFolder.SNAPSHOT_INTERVAL_ENTRIES,
+                time.feedDriver(() -> config(party).traffic()))));
   }
 
   public void stop(String party) throws IOException {
@@ -236,7 +258,7 @@ public final class ThreeNodes implements AutoCloseable {
 
   /** Waits until the condition is true, and fails on timeout. */
   public void waitUntil(BooleanSupplier condition, String description) {
-    Waiting.until(condition, description, WAIT_TIMEOUT, nodes);
+    time.waitUntil(condition, description, nodes);
   }
 
   @Override

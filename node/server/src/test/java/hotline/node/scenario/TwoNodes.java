@@ -25,6 +25,7 @@ import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
 import hotline.node.base.HeadlessNodes;
+import hotline.node.base.StepThreads;
 import hotline.node.base.Threads;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.ConnectorsConfig;
@@ -48,6 +49,7 @@ import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.oidc.SsoConfig;
 import hotline.record.statement.Mode;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -72,14 +74,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * A test line of two real nodes in one process: North hosts and South follows. They use real
  * folders, and an in-process transport that tests can cut or intercept.
+ *
+ * <p>The nodes run in simulated time from {@link #START}, with seeded keys and nonces. Time passes
+ * only in {@link #waitUntil} and while a request waits for its outcome, so a test must not call the
+ * nodes from several threads. A test of ports, processes or races uses {@link #inRealTime}.
  */
 public final class TwoNodes implements AutoCloseable {
   public static final String NORTH = "north";
   public static final String SOUTH = "south";
-  private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
+
+  /** The time at which a line in simulated time begins. */
+  public static final Instant START = Instant.parse("2027-01-05T09:17:23.456Z");
 
   final Path folder;
-  public final SecureRandom random = new SecureRandom();
+  public final SecureRandom random;
+
+  private final ScenarioTime time;
   public final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
   /**
@@ -96,19 +106,44 @@ public final class TwoNodes implements AutoCloseable {
   /** A hook that runs whenever a node reads its clock, in the thread that reads the clock. */
   public volatile Runnable onClockRead = () -> {};
 
-  public final InstantSource clock =
-      () -> {
-        onClockRead.run();
-        return Instant.now().plusSeconds(clockOffsetSeconds.get());
-      };
+  public final InstantSource clock;
 
+  /** Founds a line in simulated time. The nodes are not started. */
   public TwoNodes(Path folder) throws IOException {
     this(folder, RulesVersion.NEWEST);
   }
 
-  /** Founds a line with the given version of the rules. The nodes are not started. */
+  /** Founds a line in simulated time, with the given version of the rules. */
   public TwoNodes(Path folder, RulesVersion rules) throws IOException {
+    this(folder, rules, ScenarioTime.simulated(1));
+  }
+
+  /** Founds a line in simulated time whose keys differ from those of a test's first line. */
+  public static TwoNodes withOtherKeys(Path folder) throws IOException {
+    return new TwoNodes(folder, RulesVersion.NEWEST, ScenarioTime.simulated(2));
+  }
+
+  /**
+   * Founds a line on real threads and the system clock, for a test that is marked {@link RealTime}.
+   */
+  public static TwoNodes inRealTime(Path folder) throws IOException {
+    return inRealTime(folder, RulesVersion.NEWEST);
+  }
+
+  public static TwoNodes inRealTime(Path folder, RulesVersion rules) throws IOException {
+    return new TwoNodes(folder, rules, ScenarioTime.real());
+  }
+
+  private TwoNodes(Path folder, RulesVersion rules, ScenarioTime time) throws IOException {
     this.folder = folder;
+    this.time = time;
+    random = time.random();
+    threads = time.threads();
+    clock =
+        () -> {
+          onClockRead.run();
+          return time.clock().instant().plusSeconds(clockOffsetSeconds.get());
+        };
     LineFolder north = new LineFolder(dataFolder(NORTH));
     LineFolder south = new LineFolder(dataFolder(SOUTH));
     var _ = north.importPartyFile(exportPartyFile(SOUTH));
@@ -167,7 +202,7 @@ public final class TwoNodes implements AutoCloseable {
   public volatile TrafficConfig southTrafficConfig = TrafficConfig.WITHOUT_FEEDS;
 
   /** The thread provider for nodes that are started after this field is set. */
-  public volatile Threads threads = Threads.system();
+  public volatile Threads threads;
 
   public volatile int snapshotIntervalEntries = CacheFolder.SNAPSHOT_INTERVAL_ENTRIES;
 
@@ -243,6 +278,9 @@ public final class TwoNodes implements AutoCloseable {
   }
 
   public Node start(String party) throws IOException {
+    if (servesHttp && time.isSimulated()) {
+      throw new AssertionError("nodes with ports need TwoNodes.inRealTime");
+    }
     Node node =
         HeadlessNodes.start(
             config(party),
@@ -252,9 +290,10 @@ public final class TwoNodes implements AutoCloseable {
                 _ -> new InProcessTransport(),
                 servesHttp,
                 threads,
-                sequencerFactory,
+                time.adapt(sequencerFactory),
                 NodeDatabase.Opener.FILE_OPENER,
-                snapshotIntervalEntries));
+                snapshotIntervalEntries,
+                time.feedDriver(() -> config(party).traffic())));
     nodes.put(party, node);
     return node;
   }
@@ -463,9 +502,14 @@ public final class TwoNodes implements AutoCloseable {
         () -> south().line().record().confirmedSize() >= size, "South has cosigned all entries");
   }
 
+  /** Lets simulated time pass, while the nodes work. */
+  public void runFor(Duration duration) {
+    ((StepThreads) time.threads()).advance(duration);
+  }
+
   /** Waits until the condition is true, and fails on timeout. */
   public void waitUntil(BooleanSupplier condition, String description) {
-    Waiting.until(condition, description, WAIT_TIMEOUT, nodes);
+    time.waitUntil(condition, description, nodes);
   }
 
   @Override

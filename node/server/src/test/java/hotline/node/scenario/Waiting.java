@@ -19,7 +19,7 @@ public final class Waiting {
     Await.atMost(timeout).until(condition::getAsBoolean, () -> describeNodes(description, nodes));
   }
 
-  private static String describeNodes(String description, Map<String, Node> nodes) {
+  static String describeNodes(String description, Map<String, Node> nodes) {
     StringBuilder message = new StringBuilder(description);
     nodes.forEach(
         (party, node) -> message.append("\n").append(party).append(": ").append(node.api().line()));

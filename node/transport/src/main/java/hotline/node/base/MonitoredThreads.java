@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Wraps every loop in a {@link MonitoredLoop}, so that no loop can be left unmonitored. */
@@ -65,6 +66,11 @@ final class MonitoredThreads implements Threads {
   @Override
   public Executor threadlessExecutor() {
     return delegate.threadlessExecutor();
+  }
+
+  @Override
+  public Duration allowedBlockingTimeUntil(BooleanSupplier condition, Duration requested) {
+    return delegate.allowedBlockingTimeUntil(condition, requested);
   }
 
   @Override

@@ -3,6 +3,7 @@ package hotline.node.base;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Creates a node's background loops and measures elapsed time. The simulator replaces it with an
@@ -60,6 +61,14 @@ public interface Threads {
    *     blocking would delay other work
    */
   Duration allowedBlockingTime(Duration requestedTimeout);
+
+  /**
+   * Returns how long a request may block until the background loops have met a condition. An
+   * implementation without threads can run the loops here instead, and then return zero.
+   */
+  default Duration allowedBlockingTimeUntil(BooleanSupplier condition, Duration requestedTimeout) {
+    return allowedBlockingTime(requestedTimeout);
+  }
 
   /**
    * Makes several calls to other nodes at once, and returns when all have ended. The simulator

@@ -380,13 +380,10 @@ final class EnquiryClient {
     return Sentence.of("plan.no-answer", party, cause);
   }
 
-  /**
-   * Sleeps for the given duration. In a simulation, where no thread may block, this method returns
-   * immediately.
-   */
+  /** Sleeps for the given duration, as far as {@link Threads} allows the caller to block. */
   void sleepFor(Duration duration) {
     try {
-      Thread.sleep(threads.allowedBlockingTime(duration));
+      Thread.sleep(threads.allowedBlockingTimeUntil(() -> false, duration));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

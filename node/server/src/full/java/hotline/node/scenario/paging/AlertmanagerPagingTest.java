@@ -10,6 +10,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * those of the manual, with only the ports changed.
  */
 @LongTest
+@RealTime
 class AlertmanagerPagingTest {
   private static final String SECTION = "Alertmanager";
   private static final Await AWAIT =
@@ -38,7 +40,7 @@ class AlertmanagerPagingTest {
   void eachStopIsAnAlertOfItsOwnThatResolvesWithTheOfficersName() throws Exception {
     String address = "127.0.0.1:" + FreePort.next();
     try (RecordingHttpServer pager = new RecordingHttpServer();
-        TwoNodes line = new TwoNodes(folder)) {
+        TwoNodes line = TwoNodes.inRealTime(folder)) {
       Process alertmanager = startAlertmanager(address, pager);
       try {
         line.northConnectors =

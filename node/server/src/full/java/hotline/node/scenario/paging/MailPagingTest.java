@@ -12,6 +12,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.SelfSignedCertificate;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
  * of the manual, with the server's address and certificate filled in.
  */
 @LongTest
+@RealTime
 class MailPagingTest {
   private static final String PASSWORD = "pässwort %41";
   private static final Await AWAIT =
@@ -90,7 +92,7 @@ class MailPagingTest {
     int implicit = FreePort.next();
     int plain = FreePort.next();
     Process server = startServer(starttls, implicit, plain);
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       AWAIT.until(() -> Files.readString(folder.resolve("mails")).contains("ready"), "aiosmtpd");
       Files.writeString(line.dataFolder(NORTH).resolve("mail.secret"), PASSWORD + "\n");
       Files.writeString(line.dataFolder(NORTH).resolve("wrong.secret"), "wrong\n");

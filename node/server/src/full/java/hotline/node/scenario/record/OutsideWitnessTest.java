@@ -18,6 +18,7 @@ import hotline.record.note.Note;
 import hotline.record.note.VerifierKey;
 import hotline.testkit.FreePort;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * party can detect the fork, but the witness refuses to cosign it.
  */
 @LongTest
+@RealTime
 class OutsideWitnessTest {
   private static final String WITNESS_NAME = "witness.example/outside";
   private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(20);
@@ -65,7 +67,7 @@ class OutsideWitnessTest {
 
   @Test
   void witnessCosignsOneHistoryAndRefusesAFork() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.externalWitnesses.add(
           startWitness(new LineFolder(line.dataFolder(NORTH)).readGenesis().orElseThrow(), line));
       line.start().agreeOnTerms();

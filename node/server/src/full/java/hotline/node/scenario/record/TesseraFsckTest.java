@@ -12,6 +12,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.scenario.GoTool;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the host's logs and the other party's copies of them.
  */
 @LongTest
+@RealTime
 class TesseraFsckTest {
   /** The number of entries to record, which is more than one full tile holds. */
   private static final int ENTRY_COUNT = 300;
@@ -49,7 +51,7 @@ class TesseraFsckTest {
   @Test
   void fsckAcceptsIntactLogsAndRejectsOneChangedByte() throws Exception {
     GoTool fsck = GoTool.install(GoTool.FSCK_PACKAGE, folder.resolve("bin"));
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.servesHttp = true;
       line.start().agreeOnTerms();
       while (line.north().line().record().size() < ENTRY_COUNT) {

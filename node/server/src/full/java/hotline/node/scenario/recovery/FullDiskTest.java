@@ -10,6 +10,7 @@ import hotline.testkit.Await;
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * must lose no statement that it has acknowledged, and must resume when space is available again.
  */
 @LongTest
+@RealTime
 class FullDiskTest {
   private static final int EXIT_TIMEOUT_MINUTES = 3;
   private static final List<String> SUBMISSION_COMMANDS = List.of("TEXT", "STOP", "NOTICE");

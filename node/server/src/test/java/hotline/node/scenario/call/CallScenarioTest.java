@@ -33,6 +33,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests calls between two real nodes, together with messages, rights and incidents. */
 @GateTest
+@RealTime
 class CallScenarioTest {
   private static final Visitor ANN = Visitor.of("Ann", Role.OFFICER, false);
   private static final Visitor BO = Visitor.of("Bo", Role.OFFICER, false);
@@ -60,7 +62,7 @@ class CallScenarioTest {
 
   @BeforeEach
   void setUp(@TempDir Path folder) throws IOException {
-    line = new TwoNodes(folder).start().agreeOnTerms();
+    line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
   }
 
   @AfterEach

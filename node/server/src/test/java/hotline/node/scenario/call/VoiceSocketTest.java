@@ -13,6 +13,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -31,12 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the WebSocket of a call, from one node's page to the other's. */
 @LongTest
+@RealTime
 class VoiceSocketTest {
   @TempDir Path folder;
 
   @Test
   void speechPassesBetweenPagesAndOnlyAdmittedPagesConnect() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder);
+    try (TwoNodes line = TwoNodes.inRealTime(folder);
         HttpClient client = HttpClient.newHttpClient()) {
       try {
         line.servesHttp = true;

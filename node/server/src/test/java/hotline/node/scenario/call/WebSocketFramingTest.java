@@ -11,6 +11,7 @@ import hotline.api.request.CallRequest;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * opcode.
  */
 @GateTest
+@RealTime
 class WebSocketFramingTest {
   private static final HexFormat HEX = HexFormat.of();
   private static final byte[] MASK = {0x37, (byte) 0xfa, 0x21, 0x3d};
@@ -56,7 +58,7 @@ class WebSocketFramingTest {
 
   @BeforeAll
   static void connectACall(@TempDir Path folder) throws Exception {
-    line = new TwoNodes(folder);
+    line = TwoNodes.inRealTime(folder);
     line.servesHttp = true;
     line.start().agreeOnTerms();
     south = Objects.requireNonNull(line.nodes.get(SOUTH));

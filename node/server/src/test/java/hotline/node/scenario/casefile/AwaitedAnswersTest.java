@@ -20,7 +20,6 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
@@ -139,7 +138,7 @@ class AwaitedAnswersTest {
     submit(
         north,
         new FileRequest.Due(
-            file, SOUTH, "Brief the crews.", Instant.now().plusSeconds(86_400).toString()));
+            file, SOUTH, "Brief the crews.", TwoNodes.START.plusSeconds(86_400).toString()));
     submit(north, new FileRequest.Close(file, "", null));
     submit(south, new FileRequest.Close(file, "", null));
     assertThat(unseen(south)).contains(WaitingStep.TASK);

@@ -29,7 +29,6 @@ import hotline.testkit.GateTest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,7 +55,7 @@ public class BundleTest {
   @TempDir Path folder;
 
   public static String isoTimeMinutesFromNow(int minutes) {
-    return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
+    return TwoNodes.START.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
   }
 
   /**
@@ -363,7 +362,7 @@ public class BundleTest {
     try (TwoNodes line = new TwoNodes(folder.resolve("one")).start()) {
       archive = createIncidentBundle(line);
     }
-    try (TwoNodes line = new TwoNodes(folder.resolve("other")).start()) {
+    try (TwoNodes line = TwoNodes.withOtherKeys(folder.resolve("other")).start()) {
       other = createIncidentBundle(line);
     }
     Map<String, PublicKey> rootKeysByParty = rootKeys(folder.resolve("one"));

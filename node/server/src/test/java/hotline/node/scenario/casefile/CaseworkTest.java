@@ -48,6 +48,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -175,6 +176,7 @@ class CaseworkTest {
           "the end of the alert is stored");
       line.stop(NORTH);
       line.start(NORTH);
+      line.runFor(Duration.ofSeconds(1));
       LineApi north = line.north();
       assertThat(north.alerts().alert(1)).isEmpty();
 
@@ -293,8 +295,8 @@ class CaseworkTest {
               "30 NM",
               "FL290",
               "FL310",
-              Instant.now().toString(),
-              Instant.now().plusSeconds(3_600).toString(),
+              TwoNodes.START.toString(),
+              TwoNodes.START.plusSeconds(3_600).toString(),
               null);
       submitForId(
           north,
@@ -375,7 +377,7 @@ class CaseworkTest {
       submitForId(south, new FileRequest.Agree(finding, "Some risk.", null));
       seeOutcome(line, WaitingStep.DISSENTED);
 
-      String later = Instant.now().plusSeconds(3_600).toString();
+      String later = TwoNodes.START.plusSeconds(3_600).toString();
       String task =
           submitForId(north, new FileRequest.Due(incident, SOUTH, "Brief the crews.", later));
       awaitSteps(line, south, WaitingStep.TASK);

@@ -56,7 +56,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
@@ -81,7 +83,7 @@ class DisputeTest {
 
   /** Returns the time {@code minutes} from now in ISO 8601 format. */
   private static String isoTimeMinutesFromNow(int minutes) {
-    return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
+    return TwoNodes.START.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
   }
 
   private static String assertSucceededAndGetId(Reply reply) {
@@ -222,6 +224,7 @@ class DisputeTest {
                   .isPresent(),
           "south sees the incident");
       Instant before = line.clock.instant();
+      line.runFor(Duration.ofMillis(1));
 
       assertSucceeded(
           south.submit(new IncidentRequest.Account(incidentReference, "Nobody came close.")));
@@ -327,10 +330,12 @@ class DisputeTest {
           .isFalse();
       assertThat(assertSucceeded(north.submit(new IncidentRequest.KeepSealed(TRACK_CSV))).id())
           .isEqualTo(sealed);
-      assertThat(findExhibit(north, incidentReference, disclosure).holds())
-          .isEqualTo(DisclosureCheck.HOLDS);
       Path storedFile =
           line.dataFolder(NORTH).resolve("sealed").resolve(Merkle.plain(TRACK_CSV).hex());
+      // The disk dates the file by the real clock.
+      Files.setLastModifiedTime(storedFile, FileTime.from(line.clock.instant()));
+      assertThat(findExhibit(north, incidentReference, disclosure).holds())
+          .isEqualTo(DisclosureCheck.HOLDS);
       assertThat(storedFile).hasBinaryContent(TRACK_CSV);
       assertThat(north.sealedFiles().sealedContent(sealed).map(Content::toByteArray))
           .hasValue(TRACK_CSV);

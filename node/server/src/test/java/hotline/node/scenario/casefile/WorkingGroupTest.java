@@ -29,7 +29,6 @@ import hotline.api.view.casefile.WorkingGroupViews;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +47,7 @@ class WorkingGroupTest {
 
   /** Returns the time {@code minutes} from now in ISO 8601 format. */
   private static String isoTimeMinutesFromNow(int minutes) {
-    return Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
+    return TwoNodes.START.truncatedTo(ChronoUnit.SECONDS).plusSeconds(60L * minutes).toString();
   }
 
   private static String assertSucceededAndGetId(Reply reply) {

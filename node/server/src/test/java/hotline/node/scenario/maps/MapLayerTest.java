@@ -13,6 +13,7 @@ import hotline.api.view.FlightViews;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,6 +32,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the map layers of a real node over HTTP, as a map does. */
 @GateTest
+@RealTime
 class MapLayerTest {
   private static final String HOSTILE_LABEL = "<b>&\"]]>";
 
@@ -38,7 +40,7 @@ class MapLayerTest {
 
   /** Starts a line on which a triangle of North conflicts with a circle of South. */
   private TwoNodes startWithConflict() throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line = TwoNodes.inRealTime(folder);
     line.servesHttp = true;
     line.start().agreeOnTerms();
     Instant start = Instant.now().truncatedTo(ChronoUnit.MINUTES).plusSeconds(3_617);

@@ -25,6 +25,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.FakeTakServer;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.traffic.track.SilenceLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -38,13 +39,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a real node against a TAK server that records what it receives. */
 @GateTest
+@RealTime
 class TakTest {
   private static final String HOSTILE_TEXT = "</event><event type='a-h-A'> & \"]]>";
 
   @TempDir private Path folder;
 
   private TwoNodes start(FakeTakServer server) throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line = TwoNodes.inRealTime(folder);
     line.northConnectors = new ConnectorsConfig(Map.of("tak", server.settings()));
     SilenceLimits limits = new SilenceLimits(150_000_000, 360_000_000);
     FeedConfig feed = new FeedConfig("tak", FeedKind.TAK, "tak", null, 1, true, limits, false);

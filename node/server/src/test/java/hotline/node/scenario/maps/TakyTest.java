@@ -17,6 +17,7 @@ import hotline.testkit.FakeTakServer;
 import hotline.testkit.FreePort;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * TAKY_BIN} names the folder of taky's commands.
  */
 @LongTest
+@RealTime
 class TakyTest {
   private static final char[] PASSWORD = "atakatak".toCharArray();
 
@@ -90,7 +92,7 @@ class TakyTest {
     takyctl(site, "build_client hotline");
     takyctl(site, "build_client crew");
     Process taky = command(site, "taky").start();
-    try (TwoNodes line = new TwoNodes(folder);
+    try (TwoNodes line = TwoNodes.inRealTime(folder);
         Socket crew = connectCrew(site, port)) {
       Files.copy(site.resolve("hotline.zip"), line.dataFolder(NORTH).resolve("hotline.zip"));
       NodeConfig config =

@@ -13,6 +13,7 @@ import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.OpenItems;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,10 +70,11 @@ class OpenUrgentMessagesTest {
     }
   }
 
+  @RealTime
   @Test
   void floodIsCountedAndAcknowledgedWhileTheLedgerHangs() throws IOException {
     var released = new CompletableFuture<Boolean>();
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
       line.onClockRead =
           () -> {
             if (Thread.currentThread().getName().endsWith("message ledger")) {

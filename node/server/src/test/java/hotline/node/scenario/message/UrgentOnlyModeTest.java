@@ -21,6 +21,7 @@ import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
 import hotline.record.tiles.LogStore;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * are recorded later.
  */
 @GateTest
+@RealTime
 class UrgentOnlyModeTest {
   private static final MessageRequest.Send STOP_REQUEST = messageRequest("STOP");
   private static final Duration MAX_LOOP_PAUSE = Duration.ofMillis(100);
@@ -125,7 +127,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void stopsAreExchangedDespiteEachKindOfRecordDamage() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
       List<String> stopIds = new ArrayList<>();
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         stopIds.addAll(
@@ -157,7 +159,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void recordedStopsRemainInEffectWithoutTheRecord() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
       String ownStop = sendStop(line.south());
       line.waitUntil(
           () -> recordedStopIds(line.south()).contains(ownStop),
@@ -292,7 +294,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void recordReopensAutomaticallyOnceTheCauseIsFixed() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         line.stop(party);
         Path database = line.dataFolder(party).resolve("private.db");
@@ -317,7 +319,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void alarmSoundsAndIsMarkedUnverifiedIfSavedKeysAreMissing() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
       line.stop(TwoNodes.SOUTH);
       corruptLeafHashTiles(line.dataFolder(TwoNodes.SOUTH));
       Files.delete(line.dataFolder(TwoNodes.SOUTH).resolve("urgent.keys"));

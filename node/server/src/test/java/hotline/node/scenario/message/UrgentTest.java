@@ -16,6 +16,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
+import hotline.testkit.RealTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -141,9 +142,10 @@ class UrgentTest {
    * North's urgent endpoint blocks until the end of the test, so the test would hang if South's
    * reply to its officer waited for the delivery.
    */
+  @RealTime
   @Test
   void replyDoesNotWaitForAnUnresponsiveRecipient() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start()) {
       CountDownLatch released = new CountDownLatch(1);
       line.interceptNorth(honest -> new BlockingEndpoints(honest, released));
       Reply reply = TwoNodes.assertSucceeded(line.south().submit(STOP_REQUEST));

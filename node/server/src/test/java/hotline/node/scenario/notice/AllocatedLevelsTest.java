@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AllocatedLevelsTest {
   private final Instant start =
-      Instant.now().plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.HOURS);
+      TwoNodes.START.plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.HOURS);
   private TwoNodes line;
 
   @BeforeAll
@@ -122,7 +122,7 @@ class AllocatedLevelsTest {
 
   @Test
   void readyOffersTheNearestOwnLevelToAFlightThatHasNoConflict() {
-    Instant soon = Instant.now().plus(10, ChronoUnit.MINUTES);
+    Instant soon = TwoNodes.START.plus(10, ChronoUnit.MINUTES);
     List<String> points = List.of("47.0 N 7.6 E", "47.0 N 8.4 E");
     String end = soon.plus(10, ChronoUnit.MINUTES).toString();
     var route = new NoticeRequest.Route(points, "FL330", null, null, soon.toString(), end, null);

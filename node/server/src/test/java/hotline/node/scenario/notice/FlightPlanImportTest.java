@@ -59,7 +59,7 @@ class FlightPlanImportTest {
   @BeforeAll
   static void startLine(@TempDir Path temporary) throws IOException {
     folder = temporary;
-    day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+    day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
     line = new TwoNodes(folder).start().agreeOnTerms();
   }
 

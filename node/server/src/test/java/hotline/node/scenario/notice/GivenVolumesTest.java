@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +49,7 @@ class GivenVolumesTest {
               GivenVolumes::totalVolumes)
           .containsExactly(tuple("south", ENQUIRY, part, total));
 
+      line.runFor(Duration.ofSeconds(1));
       // The second answer repeats volumes of the first, which must not be counted twice.
       int more = enquire(line, flight, "47.0 N 7.4 E", "25 NM");
       assertThat(more).isGreaterThan(part);

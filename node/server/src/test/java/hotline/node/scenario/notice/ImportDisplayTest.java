@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the order, the questions and the meetings of a review that the console displays. */
 @GateTest
 class ImportDisplayTest {
-  private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+  private final LocalDate day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
 
   private String row(String callSign, Object start, String route) {
     return "%s\ttransit\t%s\t%sZ\t%s\n".formatted(callSign, day, start, route);

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @GateTest
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LevelsOverTerrainTest {
-  private final Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+  private final Instant now = TwoNodes.START.truncatedTo(ChronoUnit.MINUTES);
   private TwoNodes line;
 
   @BeforeAll

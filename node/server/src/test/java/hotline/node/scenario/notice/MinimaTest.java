@@ -36,7 +36,7 @@ class MinimaTest {
 
   @TempDir Path folder;
 
-  private final Instant baseTime = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.HOURS);
+  private final Instant baseTime = TwoNodes.START.plusSeconds(3_600).truncatedTo(ChronoUnit.HOURS);
 
   private NoticeRequest.Declare blockNotice(
       String centre, String radius, String floor, String ceiling, Duration duration) {

@@ -19,6 +19,7 @@ import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the requests for details and the amendments that are in flight together. */
@@ -44,8 +46,9 @@ class OverlappedWorkTest {
   private PlannerFixture planner;
 
   @BeforeEach
-  void startLine(@TempDir Path folder) throws IOException {
-    line = new TwoNodes(folder).start().agreeOnTerms();
+  void startLine(@TempDir Path folder, TestInfo test) throws IOException {
+    boolean isRace = test.getTestMethod().orElseThrow().isAnnotationPresent(RealTime.class);
+    line = (isRace ? TwoNodes.inRealTime(folder) : new TwoNodes(folder)).start().agreeOnTerms();
     planner = new PlannerFixture(line);
   }
 
@@ -93,6 +96,7 @@ class OverlappedWorkTest {
         .toList();
   }
 
+  @RealTime
   @Test
   void answerIsLoggedAndUsedAlthoughTheRequestBesideItFails() {
     Exchanger<Boolean> meeting = new Exchanger<>();

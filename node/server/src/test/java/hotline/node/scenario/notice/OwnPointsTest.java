@@ -48,7 +48,7 @@ class OwnPointsTest {
 
   @BeforeAll
   static void startLine(@TempDir Path folder) throws IOException {
-    day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+    day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
     line = new TwoNodes(folder).start().agreeOnTerms();
   }
 

@@ -26,9 +26,6 @@ import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.PlanViews.RemainingReason;
 import hotline.line.terms.Limits;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.base.Loop;
-import hotline.node.base.Threads;
-import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
@@ -36,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -311,9 +307,7 @@ class PlannerTest {
 
   @Test
   void plannerWaitsAtEnquiryRateLimitAndReusesEarlierAnswers() throws Exception {
-    AtomicLong skippedNs = new AtomicLong();
     try (TwoNodes line = new TwoNodes(folder)) {
-      line.threads = new AdvanceableThreads(Threads.system(), skippedNs);
       Limits defaults = TermsDefaults.LIMITS;
       Limits onePerMinute =
           new Limits(
@@ -338,24 +332,8 @@ class PlannerTest {
           "the planner is waiting");
       assertThat(south.planner().plan().orElseThrow().summary())
           .contains("Waiting for north", "of 2");
-      // Conflict detection shares the planner's limit of one enquiry per minute, so advance the
-      // time by a minute whenever North refuses an enquiry.
-      line.interceptNorth(honest ->
-          new PeerEndpoints() {
-            @Override
-            public PeerReply post(Call call, byte[] body) {
-              PeerReply reply = honest.post(call, body);
-              if (reply.status() == 429) {
-                skippedNs.addAndGet(Duration.ofMinutes(1).toNanos());
-              }
-              return reply;
-            }
-
-            @Override
-            public PeerReply serveFile(Log log, String path) {
-              return honest.serveFile(log, path);
-            }
-          });
+      // Conflict detection shares the planner's limit of one enquiry per minute.
+      line.runFor(Duration.ofMinutes(3));
       line.waitUntil(
           () -> south.planner().plan().orElseThrow().state() == PlanState.READY,
           "the plan is ready");
@@ -371,31 +349,5 @@ class PlannerTest {
   private static List<RemainingReason> remainingConflictReasons(Plan plan) {
     assertThat(plan.moves()).isEmpty();
     return plan.remaining().stream().map(RemainingConflict::reason).toList();
-  }
-
-  /**
-   * A provider of real threads whose monotonic clock the test can advance by increasing {@code
-   * skippedNs}.
-   */
-  private record AdvanceableThreads(Threads real, AtomicLong skippedNs) implements Threads {
-    @Override
-    public Loop newLoop(String name, Duration gather, Loop.IterationTask round) {
-      return real.newLoop(name, gather, round);
-    }
-
-    @Override
-    public Loop newDiskWriterLoop(String name, Duration gather, Loop.IterationTask round) {
-      return real.newDiskWriterLoop(name, gather, round);
-    }
-
-    @Override
-    public long nanoTime() {
-      return real.nanoTime() + skippedNs.get();
-    }
-
-    @Override
-    public Duration allowedBlockingTime(Duration max) {
-      return real.allowedBlockingTime(max);
-    }
   }
 }

@@ -27,6 +27,7 @@ import hotline.node.wiring.Node;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.GateTest;
 import hotline.testkit.LiveFolder;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -52,6 +53,7 @@ import tools.jackson.databind.JsonNode;
  * control, the same search must find the details that were disclosed.
  */
 @GateTest
+@RealTime
 class SecretLeakTest {
   private static final String DISCLOSED_POSITION = "47°01'17.4819\"N 008°02'41.7326\"E";
 
@@ -85,7 +87,7 @@ class SecretLeakTest {
     Path dumps = Files.createDirectory(folder.resolve("dumps"));
     ChildJvmLauncher jvmLauncher = KillableHost.childLauncher();
     LateBoundTransport toSouth = new LateBoundTransport();
-    try (TwoNodes line = new TwoNodes(folder).useRatis();
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis();
         Node north =
             HeadlessNodes.start(
                 line.config(NORTH), new Environment(line.clock, line.random, _ -> toSouth, true));

@@ -11,6 +11,7 @@ import hotline.api.view.FlightViews;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,10 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Officers of one party move their flights at the same time. */
 @GateTest
+@RealTime
 class SimultaneousMovesTest {
   @Test
   void moveThatAwaitsAnAnswerDelaysNoOtherAndIsCheckedAgain(@TempDir Path folder) throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
       Instant start = line.clock.instant().plusSeconds(7_200);
       String early = declare(line, "HAWK1", start);
       String late = declare(line, "HAWK2", start.plusSeconds(3_600));
@@ -57,7 +59,7 @@ class SimultaneousMovesTest {
 
   @Test
   void everyOneOfManyFreeMovesIsApplied(@TempDir Path folder) throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms();
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
         ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {
       Instant start = line.clock.instant().plusSeconds(7_200);
       List<Callable<Reply>> moves = new ArrayList<>();

@@ -36,7 +36,7 @@ class SortieMovesTest {
   @TempDir Path folder;
   private TwoNodes line;
   private final Instant start =
-      Instant.now().plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.MINUTES);
+      TwoNodes.START.plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.MINUTES);
 
   @BeforeEach
   void startLine() throws IOException {

@@ -359,7 +359,7 @@ class SortiesOverTerrainTest {
             .formatted(
                 label,
                 label,
-                LocalDate.now(ZoneOffset.UTC).plusDays(4 + flightCount % 3),
+                LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(4 + flightCount % 3),
                 helicopter().text());
     ImportReview review = review(sheet.getBytes(UTF_8), "disclosure=" + disclosure);
     assertSucceeded(

@@ -50,7 +50,7 @@ class SpreadsheetImportTest {
   private static final InputReader INPUT = InputReader.at(0);
 
   /** Fixed once, so that a test that runs across midnight imports the same plan each time. */
-  private final LocalDate day = LocalDate.now(ZoneOffset.UTC).plusDays(2);
+  private final LocalDate day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
 
   private static ImportReview review(TwoNodes line, byte[] file, String... settings) {
     String id = line.south().imports().importFile(file).file();

@@ -35,6 +35,7 @@ import hotline.record.statement.Statements;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import hotline.testkit.RecordingHttpServer.Received;
 import java.io.IOException;
@@ -60,6 +61,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests paging from a real node to a webhook, with the settings of the manual. */
 @GateTest
+@RealTime
 class PagingTest {
   private static final String SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
   private static final String NEW_SECRET = "whsec_YWJjZGVmZ2hpamtsbW5vcHFyc3R1dnd4";
@@ -71,7 +73,7 @@ class PagingTest {
   @BeforeEach
   void createLine() throws IOException {
     receiver = new RecordingHttpServer();
-    line = new TwoNodes(folder);
+    line = TwoNodes.inRealTime(folder);
     writeSecret("pager.secret", SECRET);
   }
 

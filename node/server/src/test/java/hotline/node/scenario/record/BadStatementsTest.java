@@ -29,6 +29,7 @@ import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -60,7 +61,7 @@ class BadStatementsTest {
 
   private static Header header(
       LineId line, Chain southChain, long sequence, @Nullable StatementId previous, Body body) {
-    long nowUs = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    long nowUs = ChronoUnit.MICROS.between(Instant.EPOCH, TwoNodes.START);
     return new Header(
         line, southChain, sequence, previous, null, null, Mode.LIVE, body.kind().code(), nowUs);
   }
@@ -166,9 +167,10 @@ class BadStatementsTest {
     }
   }
 
+  @RealTime
   @Test
   void pipelinedBatchesAreOrderedByTheirChainAndNotByTheirArrival() throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
       Signer key =
           PartyKeys.openOrGenerate(line.dataFolder(TwoNodes.SOUTH).resolve("keys"), random).node();
       LineId id = LineId.of(HexFormat.of().parseHex(line.north().line().lineId()));

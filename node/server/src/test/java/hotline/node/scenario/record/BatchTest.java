@@ -8,6 +8,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.StatementBatch;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * whether or not the host supports batches.
  */
 @LongTest
+@RealTime
 class BatchTest {
   private static final int WRITER_COUNT = 200;
 
@@ -34,7 +36,7 @@ class BatchTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void statementOfEveryConcurrentWriterIsRecorded(boolean hostSupportsBatches) throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms();
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
         var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       Set<Integer> sizes = ConcurrentHashMap.newKeySet();
       CompletableFuture<Boolean> callsReleased = new CompletableFuture<>();

@@ -10,6 +10,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @GateTest
 @RatisInGate
+@RealTime
 class BulkDeclarationTest {
   private static final int NOTICE_COUNT = 20;
 
@@ -30,7 +32,7 @@ class BulkDeclarationTest {
 
   @Test
   void noticesAreSignedWithoutWaitingForHostAndStaleNoticeIsRetried() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
       List<Request> requests = new ArrayList<>();
       for (int i = 0; i < NOTICE_COUNT; i++) {
         requests.add(line.circleNotice("47 N 8 E", "2 NM", 5_000, 60 + 120 * i));

@@ -11,6 +11,7 @@ import hotline.line.evidence.accusation.Accusation;
 import hotline.line.evidence.accusation.AccusationCheck;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.ThreeNodes;
+import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.notice.FalseAnswersTest;
 import hotline.record.cbor.Decoded;
 import hotline.record.note.Note;
@@ -94,7 +95,7 @@ class DishonestFollowerTest {
   }
 
   private static NoticeRequest.Declare circleNotice() {
-    Instant start = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1_800);
+    Instant start = TwoNodes.START.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1_800);
     return NoticeRequest.Declare.builder("transit")
         .label("TEST01")
         .volumes(

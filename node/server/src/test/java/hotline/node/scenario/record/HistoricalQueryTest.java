@@ -30,6 +30,7 @@ import hotline.node.scenario.notice.ConflictsTest;
 import hotline.testkit.GateTest;
 import hotline.text.Sentence;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,6 +130,7 @@ class HistoricalQueryTest {
           return before.equals(after) && api.line().outbox().waiting() == 0;
         },
         "the state is stable after " + description);
+    line.runFor(Duration.ofMillis(1));
     return found[0];
   }
 

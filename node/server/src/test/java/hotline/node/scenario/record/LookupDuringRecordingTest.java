@@ -10,6 +10,7 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * delivered STOP becomes an entry of the record.
  */
 @GateTest
+@RealTime
 class LookupDuringRecordingTest {
   private static final int STOP_COUNT = 250;
 
@@ -40,7 +42,7 @@ class LookupDuringRecordingTest {
 
   @Test
   void ownStopIsAlwaysFoundWhileBeingRecorded() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
       LineApi north = line.north();
       line.stop(TwoNodes.SOUTH);
       assertSucceeded(north.submit(new RecordRequest.Sequencer(false)));

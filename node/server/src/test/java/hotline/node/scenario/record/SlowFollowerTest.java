@@ -7,16 +7,20 @@ import static hotline.node.scenario.TwoNodes.assertSucceeded;
 
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
+import hotline.line.terms.TermsDefaults;
+import hotline.node.config.TrafficConfig;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerProblems;
 import hotline.node.scenario.ThreeNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @GateTest
+@RealTime
 class SlowFollowerTest {
   @TempDir Path folder;
 
@@ -29,7 +33,8 @@ class SlowFollowerTest {
    */
   @Test
   void unresponsiveFollowerDoesNotBlockOtherFollowers() throws Exception {
-    try (ThreeNodes line = new ThreeNodes(folder)) {
+    try (ThreeNodes line =
+        ThreeNodes.inRealTime(folder, TrafficConfig.WITHOUT_FEEDS, TermsDefaults.TIMES)) {
       line.endpointInterceptorsByParty.put(EAST, this::withBlockedLogReads);
       line.endpointInterceptorsByParty.put(SOUTH, SlowFollowerTest::withCheckpointsRefused);
       logReadStartedLatch.await();

@@ -7,6 +7,7 @@ import hotline.node.record.LocalRecord;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the host's record.
  */
 @GateTest
+@RealTime
 class LockedRecordTest {
   private static final int HTTP_STATUS_PERSISTED = 204;
 
@@ -38,7 +40,7 @@ class LockedRecordTest {
   @ParameterizedTest
   @ValueSource(strings = {TwoNodes.NORTH, TwoNodes.SOUTH})
   void stopDoesNotWaitForTheRecordLock(String sender) throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms();
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms();
         ExecutorService officers = Executors.newCachedThreadPool()) {
       line.waitUntil(() -> line.south().line().outbox().waiting() == 0, "South's outbox is empty");
       line.awaitAllEntriesConfirmedAtSouth();

@@ -27,6 +27,7 @@ import hotline.record.statement.LineId;
 import hotline.record.tiles.LogStore;
 import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests real nodes that start from snapshots. */
 @GateTest
+@RealTime
 class SnapshotStartTest {
   private static final int SNAPSHOT_INTERVAL_ENTRIES = 4;
   private static final String STATE_UNCONFIRMED_WARNING_CODE = "state-unconfirmed";
@@ -337,7 +339,7 @@ class SnapshotStartTest {
   }
 
   private TwoNodes createLineWithStoppedHost() throws IOException {
-    TwoNodes line = new TwoNodes(folder).useRatis();
+    TwoNodes line = TwoNodes.inRealTime(folder).useRatis();
     line.snapshotIntervalEntries = SNAPSHOT_INTERVAL_ENTRIES;
     line.threads = new PausableVerificationThreads();
     line.start().agreeOnTerms();

@@ -97,7 +97,7 @@ class DamagedVolumesTest extends OutageScenario {
 
   @Test
   void routeExpiresInSilenceUnlessItsFlightIsStillActive() throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).start()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start()) {
       line.agreeOnTerms(
           line.defaultTerms()
               .toDraft()

@@ -63,7 +63,7 @@ class FailedPartsTest extends OutageScenario {
   @Test
   void brokenConnectorsSoundOnceArePagedAndRecoverOneByOne() throws IOException {
     try (var pager = new RecordingHttpServer();
-        TwoNodes line = new TwoNodes(folder)) {
+        TwoNodes line = TwoNodes.inRealTime(folder)) {
       Path data = line.dataFolder(NORTH);
       Files.writeString(data.resolve("good.secret"), SECRET);
       Files.writeString(data.resolve("wrong.secret"), "HIDDEN");
@@ -107,7 +107,7 @@ class FailedPartsTest extends OutageScenario {
 
   @Test
   void terrainAndSingleSignOnRecoverAtAReloadOfUnchangedSettings() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       Path data = line.dataFolder(NORTH);
       line.terrainConfig = new TerrainConfig(folder.resolve("dted"), 100);
       line.northSso =
@@ -156,7 +156,7 @@ class FailedPartsTest extends OutageScenario {
 
   @Test
   void invalidFeedAndSingleSignOnCountAsConfigured() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       NodeConfig config =
           NodeConfigFile.parse(
                   """

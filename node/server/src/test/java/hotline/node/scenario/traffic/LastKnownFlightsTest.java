@@ -23,6 +23,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that dangers begin, sound and are acknowledged while the record cannot be read. */
 @GateTest
+@RealTime
 class LastKnownFlightsTest extends SharingScenario {
   /** The ways in which a record becomes unreadable. */
   enum Outage {
@@ -175,7 +177,7 @@ class LastKnownFlightsTest extends SharingScenario {
   void newDangersSoundAndNothingIsSentUntilTheRecordReturns(Outage outage, String party)
       throws Exception {
     String other = party.equals(NORTH) ? SOUTH : NORTH;
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       TrafficConfig feed = ScriptedFlights.feed(folder.resolve("feed.csv"), OURS, DARK);
       TrafficConfig automatic =
           new TrafficConfig(

@@ -195,7 +195,7 @@ class MessagesDuringOutageTest extends OutageScenario {
 
   @Test
   void acknowledgedOverdueLineCheckDoesNotSoundAgain() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder)) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.servesHttp = true;
       line.start().advanceClockMinutes(5);
       line.agreeOnTerms().advanceClockMinutes(48 * 60);

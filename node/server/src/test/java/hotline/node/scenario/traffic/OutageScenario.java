@@ -14,6 +14,7 @@ import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
+import hotline.testkit.RealTime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** Two nodes, and the means to take the record of one of them away. */
+@RealTime
 abstract class OutageScenario extends SharingScenario {
   /** The states in which a record cannot be read. */
   enum Outage {
@@ -46,7 +48,7 @@ abstract class OutageScenario extends SharingScenario {
   }
 
   TwoNodes startWithoutFeeds() throws IOException {
-    return start(new TwoNodes(folder));
+    return start(TwoNodes.inRealTime(folder));
   }
 
   /** Begins an outage. Closing the result ends it. */

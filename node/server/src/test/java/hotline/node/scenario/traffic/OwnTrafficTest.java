@@ -30,6 +30,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.LiveFolder;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
  * nonconforming, but receives its position only if the terms require telemetry.
  */
 @GateTest
+@RealTime
 class OwnTrafficTest {
   private static final String ICAO_ADDRESS = "4b9a17";
   private static final int FLIGHT_DURATION_S = 240;
@@ -131,7 +133,7 @@ class OwnTrafficTest {
   /** Telemetry is sent only if the terms require it, and only while the notice is NONCONFORMING. */
   @Test
   void telemetryIsSentWhileTheFlightIsNonconforming() throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line = TwoNodes.inRealTime(folder);
     line.northTrafficConfig = writeTrafficConfig(ConformanceConfig.ReportingMode.PROPOSE);
     try (line) {
       line.start()
@@ -175,7 +177,7 @@ class OwnTrafficTest {
   void slowRecipientDoesNotDelayTelemetryToOthers() throws IOException {
     CountDownLatch bothReceivedLatch = new CountDownLatch(2);
     try (ThreeNodes line =
-        new ThreeNodes(
+        ThreeNodes.inRealTime(
             folder,
             writeTrafficConfig(ConformanceConfig.ReportingMode.SAY),
             timesWithTelemetry())) {
@@ -225,7 +227,7 @@ class OwnTrafficTest {
   }
 
   private TwoNodes startLine(ConformanceConfig.ReportingMode reportingMode) throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line = TwoNodes.inRealTime(folder);
     line.northTrafficConfig = writeTrafficConfig(reportingMode);
     line.interceptSouth(south -> withCaptureOfBytesFromNorth(south, true));
     line.interceptNorth(north -> withCaptureOfBytesFromNorth(north, false));

@@ -21,6 +21,7 @@ import hotline.node.scenario.paging.ManualSettings;
 import hotline.node.scenario.traffic.ScriptedFlights.Aircraft;
 import hotline.testkit.FakeTakServer;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.net.URI;
@@ -57,6 +58,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 @GateTest
 @Timeout(300)
+@RealTime
 class PositionLeakTest extends SharingScenario {
   private static final Aircraft OWN = new Aircraft("4b0001", "OURS", 46.95, 108.29, 31_500, 300, 0);
 

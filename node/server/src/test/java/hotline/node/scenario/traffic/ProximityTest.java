@@ -25,6 +25,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
  * (GNSS) heights. The data passes from a simulated surveillance receiver to North's API.
  */
 @GateTest
+@RealTime
 class ProximityTest {
   @TempDir private Path folder;
 
@@ -140,7 +142,7 @@ class ProximityTest {
   @Test
   void proximityWarningCanBeAcknowledgedAndStaysDisabledAfterRestart() throws IOException {
     try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = new TwoNodes(folder)) {
+        TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.northTrafficConfig = receiver.trafficConfig();
       line.start().agreeOnTerms();
       assertSucceeded(line.north().submit(line.circleNotice("47 N 8 E", "10 NM", 30_000, 0)));
@@ -190,7 +192,7 @@ class ProximityTest {
   @Test
   void ownAircraftInAKeepOutRaisesWarningUntilTheCheckIsStopped() throws IOException {
     try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = new TwoNodes(folder)) {
+        TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.northTrafficConfig = receiver.trafficConfig();
       line.start().agreeOnTerms();
       String entity = ScriptedFlights.activate(line, line.north(), "TEST01", "47 N 8 E", 30_000);
@@ -218,7 +220,7 @@ class ProximityTest {
   @Test
   void ownAircraftInUndisclosedAirspaceOfUnreachablePartyRaisesWarning() throws IOException {
     try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = new TwoNodes(folder)) {
+        TwoNodes line = TwoNodes.inRealTime(folder)) {
       line.northTrafficConfig = receiver.trafficConfig();
       line.start().agreeOnTerms();
       line.unreachableTargets.put(SOUTH + " DETAILS", true);

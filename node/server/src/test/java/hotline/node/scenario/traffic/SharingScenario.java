@@ -19,6 +19,7 @@ import hotline.line.terms.Terms;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.traffic.ScriptedFlights.Aircraft;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -47,7 +48,10 @@ abstract class SharingScenario {
   }
 
   TwoNodes newLine(Aircraft... seenByNorth) throws IOException {
-    TwoNodes line = new TwoNodes(folder);
+    TwoNodes line =
+        getClass().isAnnotationPresent(RealTime.class)
+            ? TwoNodes.inRealTime(folder)
+            : new TwoNodes(folder);
     if (seenByNorth.length > 0) {
       line.northTrafficConfig = ScriptedFlights.feed(folder.resolve("north.csv"), seenByNorth);
     }

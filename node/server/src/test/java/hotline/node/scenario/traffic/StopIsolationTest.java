@@ -21,6 +21,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.paging.ManualSettings;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a STOP sounds while another part of a node fails or hangs. */
 @GateTest
+@RealTime
 class StopIsolationTest extends SharingScenario {
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
   private final Set<String> broken = ConcurrentHashMap.newKeySet();
@@ -151,7 +153,7 @@ class StopIsolationTest extends SharingScenario {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void withoutVoiceAndTheHostsServices(boolean hangs) throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
       String call =
           Objects.requireNonNull(
               assertSucceeded(line.north().submit(new CallRequest.RingParty(SOUTH, "duty", "Ann")))
@@ -183,7 +185,7 @@ class StopIsolationTest extends SharingScenario {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void withoutAConnector(boolean hangs) throws IOException {
-    try (TwoNodes line = new TwoNodes(folder);
+    try (TwoNodes line = TwoNodes.inRealTime(folder);
         var pager = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       Files.writeString(
           line.dataFolder(NORTH).resolve("pager.secret"), "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3");
@@ -207,7 +209,7 @@ class StopIsolationTest extends SharingScenario {
 
   @Test
   void whileTheRecordIsLocked() throws IOException {
-    try (TwoNodes line = new TwoNodes(folder).useRatis();
+    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis();
         ExecutorService officers = Executors.newCachedThreadPool()) {
       // Only a node with ports evaluates the rules of its list on separate threads.
       line.servesHttp = true;
@@ -245,7 +247,7 @@ class StopIsolationTest extends SharingScenario {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void withoutSingleSignOn(boolean hangs) throws IOException {
-    try (TwoNodes line = new TwoNodes(folder);
+    try (TwoNodes line = TwoNodes.inRealTime(folder);
         var provider = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
       SecretFiles.replace(line.dataFolder(NORTH).resolve("sso.secret"), "secret-of-the-client");
       line.northSso =

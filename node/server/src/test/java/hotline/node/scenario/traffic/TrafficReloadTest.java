@@ -15,6 +15,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.Closeable;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what a reload of the settings leaves running. */
 @GateTest
+@RealTime
 class TrafficReloadTest extends SharingScenario {
   /** Returns the settings of a webhook that is paged at once, and only for traffic. */
   static ConnectorsConfig pagerAt(RecordingHttpServer pager, TwoNodes line) throws IOException {

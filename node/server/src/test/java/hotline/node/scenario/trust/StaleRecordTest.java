@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,7 +47,7 @@ class StaleRecordTest {
       LineApi south = line.api(SOUTH);
       LineApi east = line.api(EAST);
       Request flight =
-          TwoNodes.circleNotice(Instant.now().plusSeconds(1_800), "47.0 N 8.0 E", "5 NM", 9_000);
+          TwoNodes.circleNotice(TwoNodes.START.plusSeconds(1_800), "47.0 N 8.0 E", "5 NM", 9_000);
       assertSucceeded(south.submit(flight));
       long size = south.line().record().size();
       line.waitUntil(

@@ -64,6 +64,8 @@ public final class StatementService {
   /** How long to wait before replying QUEUED when the host is unreachable. */
   private static final Duration UNREACHABLE_HOST_TIMEOUT = Duration.ofMillis(400);
 
+  private static final long RESULT_POLL_INTERVAL_MS = 50;
+
   /**
    * The maximum number of times that an officer is asked to sign one statement. A further attempt
    * can be needed when the statement's content includes its signing time.
@@ -185,7 +187,8 @@ public final class StatementService {
 
   /** Waits a limited time for a condition on the record, and returns whether it is met. */
   public boolean awaitRecord(BooleanSupplier condition) throws InterruptedIOException {
-    return changeCounter.awaitUntil(condition, threads.allowedBlockingTime(RECORD_TIMEOUT));
+    return changeCounter.awaitUntil(
+        condition, threads.allowedBlockingTimeUntil(condition, RECORD_TIMEOUT));
   }
 
   /**
@@ -412,25 +415,23 @@ public final class StatementService {
 
   /** Waits for the statement's result, and returns QUEUED if there is none within the timeout. */
   private Reply awaitResult(StatementId id, long waitStartNs, Duration timeout) {
-    long deadlineNs = waitStartNs + threads.allowedBlockingTime(timeout).toNanos();
+    BooleanSupplier isOver =
+        () ->
+            findResult(id).isPresent()
+                || (threads.nanoTime() - waitStartNs > UNREACHABLE_HOST_TIMEOUT.toNanos()
+                    && isSendingObstructed());
+    Duration remaining = timeout.minusNanos(threads.nanoTime() - waitStartNs);
+    long allowedNs = threads.allowedBlockingTimeUntil(isOver, remaining).toNanos();
+    long deadlineNs = threads.nanoTime() + allowedNs;
     try {
-      while (true) {
-        Optional<Reply> result = findResult(id);
-        long remainingMs = (deadlineNs - threads.nanoTime()) / 1_000_000;
-        if (result.isPresent()) {
-          return result.get();
-        }
-        boolean graceElapsed = remainingMs < timeout.minus(UNREACHABLE_HOST_TIMEOUT).toMillis();
-        if (remainingMs <= 0 || (graceElapsed && isSendingObstructed())) {
-          return markQueuedAndReply(id);
-        }
+      while (threads.nanoTime() < deadlineNs && !isOver.getAsBoolean()) {
         // Poll, because there is no notification when the host turns out to be unreachable.
-        submissionResults.awaitResult(id, Math.min(remainingMs, 50));
+        submissionResults.awaitResult(id, RESULT_POLL_INTERVAL_MS);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return markQueuedAndReply(id);
     }
+    return findResult(id).orElseGet(() -> markQueuedAndReply(id));
   }
 
   private boolean isSendingObstructed() {

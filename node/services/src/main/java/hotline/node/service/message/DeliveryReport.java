@@ -59,7 +59,7 @@ final class DeliveryReport {
    */
   Reply sendAndReportDeliveries(Supplier<Reply> send) {
     Duration limit = DELIVERY_WAIT_TIMEOUT.plus(longestRoundTrip());
-    long deadlineNs = threads.nanoTime() + threads.allowedBlockingTime(limit).toNanos();
+    long startNs = threads.nanoTime();
     Reply reply = send.get();
     Optional<StatementId> alarmId =
         Optional.ofNullable(reply.id())
@@ -70,7 +70,8 @@ final class DeliveryReport {
     if (!reply.done() || alarmId.isEmpty()) {
       return reply;
     }
-    List<PartyDelivery> deliveries = awaitDeliveries(alarmId.get(), deadlineNs);
+    List<PartyDelivery> deliveries =
+        awaitDeliveries(alarmId.get(), limit.minusNanos(threads.nanoTime() - startNs));
     return reply.withDeliveries(
         deliveries,
         reply
@@ -91,30 +92,31 @@ final class DeliveryReport {
     return longest.compareTo(ROUND_TRIP_ALLOWANCE_MAX) > 0 ? ROUND_TRIP_ALLOWANCE_MAX : longest;
   }
 
-  private List<PartyDelivery> awaitDeliveries(StatementId alarmId, long deadlineNs) {
-    while (true) {
-      long changeCount = changeCounter.count();
-      // Read the attempts before the delivery status, so that a delivery that completes between the
-      // two reads is reported as delivered.
-      Set<String> attemptedParties = urgentLane.openAlarms().partiesWithDeliveryAttempt(alarmId);
-      List<PartyDelivery> current = deliveryStatus(alarmId);
-      boolean hasPendingAttempts =
-          current.stream()
-              .anyMatch(each ->
-                  !each.delivered()
-                      && !attemptedParties.contains(each.party())
-                      && context.config().peers().containsKey(each.party()));
-      long remainingMs = (deadlineNs - threads.nanoTime()) / 1_000_000;
-      if (!hasPendingAttempts || remainingMs <= 0) {
-        return current;
+  private List<PartyDelivery> awaitDeliveries(StatementId alarmId, Duration timeout) {
+    long allowedNs =
+        threads.allowedBlockingTimeUntil(() -> !hasPendingAttempts(alarmId), timeout).toNanos();
+    long deadlineNs = threads.nanoTime() + allowedNs;
+    try {
+      for (long count = changeCounter.count();
+          threads.nanoTime() < deadlineNs && hasPendingAttempts(alarmId); ) {
+        count = changeCounter.awaitChange(count, POLL_INTERVAL_MS);
       }
-      try {
-        long _ = changeCounter.awaitChange(changeCount, Math.min(remainingMs, POLL_INTERVAL_MS));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return current;
-      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
     }
+    return deliveryStatus(alarmId);
+  }
+
+  /**
+   * Returns whether a peer has not yet received the alarm, and no attempt to reach it has ended.
+   */
+  private boolean hasPendingAttempts(StatementId alarmId) {
+    Set<String> attemptedParties = urgentLane.openAlarms().partiesWithDeliveryAttempt(alarmId);
+    return deliveryStatus(alarmId).stream()
+        .anyMatch(each ->
+            !each.delivered()
+                && !attemptedParties.contains(each.party())
+                && context.config().peers().containsKey(each.party()));
   }
 
   /** Returns whether each addressed party has signed a receipt for the alarm, by any route. */

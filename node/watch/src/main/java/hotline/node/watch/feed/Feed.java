@@ -122,6 +122,21 @@ public final class Feed implements Closeable {
     }
 
     @Override
+    public void onEnded() {
+      status.markEnded();
+    }
+
+    @Override
+    public long trafficTimeUs() {
+      return queue.nowUs();
+    }
+
+    @Override
+    public boolean isStopped() {
+      return retryWait.isCancelled();
+    }
+
+    @Override
     public void run() {
       try {
         Backoff backoff = new Backoff(INITIAL_BACKOFF, MAX_BACKOFF);

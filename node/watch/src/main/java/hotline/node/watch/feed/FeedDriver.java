@@ -43,5 +43,14 @@ public interface FeedDriver {
 
     /** Reports that the source could not be opened, or was lost. */
     void onFailure(Sentence reason);
+
+    /** Reports that a recording has been played to its end. */
+    void onEnded();
+
+    /** Returns the time by which reports are dated, which runs faster during a fast replay. */
+    long trafficTimeUs();
+
+    /** Returns whether the feed has been stopped, so that it needs no more input. */
+    boolean isStopped();
   }
 }
