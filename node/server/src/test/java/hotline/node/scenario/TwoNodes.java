@@ -66,7 +66,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +100,7 @@ public final class TwoNodes implements AutoCloseable {
 
   private final Map<String, UnaryOperator<PeerEndpoints>> endpointInterceptorsByParty =
       new ConcurrentHashMap<>();
-  private final AtomicLong clockOffsetSeconds = new AtomicLong();
+  private volatile Duration clockOffset = Duration.ZERO;
 
   /** A hook that runs whenever a node reads its clock, in the thread that reads the clock. */
   public volatile Runnable onClockRead = () -> {};
@@ -142,7 +141,7 @@ public final class TwoNodes implements AutoCloseable {
     clock =
         () -> {
           onClockRead.run();
-          return time.clock().instant().plusSeconds(clockOffsetSeconds.get());
+          return time.clock().instant().plus(clockOffset);
         };
     LineFolder north = new LineFolder(dataFolder(NORTH));
     LineFolder south = new LineFolder(dataFolder(SOUTH));
@@ -323,8 +322,13 @@ public final class TwoNodes implements AutoCloseable {
   }
 
   /** Advances the clock that both nodes share. */
-  public void advanceClockMinutes(int minutes) {
-    long _ = clockOffsetSeconds.addAndGet(60L * minutes);
+  public synchronized void advanceClockMinutes(int minutes) {
+    clockOffset = clockOffset.plusMinutes(minutes);
+  }
+
+  /** Sets the clock that both nodes share. */
+  public void setClock(Instant now) {
+    clockOffset = Duration.between(time.clock().instant(), now);
   }
 
   /** Returns a running node's peer endpoints, without any interceptor. */

@@ -1,8 +1,8 @@
-package hotline.node.tls;
+package hotline.node.scenario.notice;
 
-import static hotline.node.tls.FlownLine.place;
-import static hotline.node.tls.TlsNodePair.NORTH;
-import static hotline.node.tls.TlsNodePair.SOUTH;
+import static hotline.node.scenario.TwoNodes.NORTH;
+import static hotline.node.scenario.TwoNodes.SOUTH;
+import static hotline.node.scenario.notice.FlownLine.place;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.FlightAttentionApi.LateFlight;

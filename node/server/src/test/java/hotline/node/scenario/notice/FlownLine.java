@@ -1,8 +1,8 @@
-package hotline.node.tls;
+package hotline.node.scenario.notice;
 
-import static hotline.node.tls.TlsNodePair.NORTH;
-import static hotline.node.tls.TlsNodePair.SOUTH;
-import static hotline.node.tls.TlsNodePair.assertSucceeded;
+import static hotline.node.scenario.TwoNodes.NORTH;
+import static hotline.node.scenario.TwoNodes.SOUTH;
+import static hotline.node.scenario.TwoNodes.assertSucceeded;
 
 import hotline.api.Reply;
 import hotline.api.query.LineApi;
@@ -13,33 +13,27 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.SequencerState;
 import hotline.api.view.Views;
+import hotline.node.scenario.TwoNodes;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
 /**
- * Two real nodes over TLS, on which one situation after another is flown without a feed. Times are
- * seconds since the situation began, and places are NM east and north of a base. All aircraft fly
- * at 300 kt.
+ * Two real nodes, on which one situation after another is flown without a feed. Times are seconds
+ * since the situation began, and places are NM east and north of a base. All aircraft fly at 300
+ * kt.
  */
 final class FlownLine implements AutoCloseable {
   private static final long QUARTER_S = 900;
 
-  final TlsNodePair pair;
-  private volatile Duration offset = Duration.ZERO;
-  private final InstantSource clock = () -> Instant.now().plus(offset);
+  final TwoNodes pair;
   private Instant zero = Instant.EPOCH;
 
   FlownLine(Path folder) throws IOException {
-    pair = new TlsNodePair(folder);
-    pair.start(NORTH, clock);
-    pair.start(SOUTH, clock);
-    var _ = pair.agreeOnTerms();
+    pair = new TwoNodes(folder).start().agreeOnTerms();
   }
 
   /**
@@ -51,7 +45,8 @@ final class FlownLine implements AutoCloseable {
           .filter(FlightViews.Notice::own)
           .forEach(each -> report(party, each.entity(), NoticeStatus.ENDED));
     }
-    zero = Instant.ofEpochSecond((clock.instant().getEpochSecond() / QUARTER_S + 3) * QUARTER_S);
+    zero =
+        Instant.ofEpochSecond((pair.clock.instant().getEpochSecond() / QUARTER_S + 3) * QUARTER_S);
     advanceTo(0);
   }
 
@@ -61,7 +56,7 @@ final class FlownLine implements AutoCloseable {
 
   /** Sets the clock of both nodes, and waits until they have been in contact at the new time. */
   void advanceTo(int second) {
-    offset = Duration.between(Instant.now(), at(second));
+    pair.setClock(at(second));
     awaitContact();
   }
 
@@ -85,7 +80,7 @@ final class FlownLine implements AutoCloseable {
     long size = api(NORTH).line().record().size();
     pair.waitUntil(() -> api(SOUTH).line().record().confirmedSize() >= size, "all is confirmed");
     pair.stop(party);
-    pair.start(party, clock);
+    pair.start(party);
     pair.waitUntil(() -> api(party).line().record().size() >= size, "the record is open");
     awaitContact();
   }
