@@ -83,6 +83,10 @@
     <test.parallel>true</test.parallel>
     <!-- In short tests the optimising JIT costs more than it gives. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <!-- The order of the classes does not depend on the file system. -->
+    <surefire.runOrder>alphabetical</surefire.runOrder>
+    <!-- The folder below target/surefire-reports, in which each stage of a suite keeps its reports. -->
+    <test.reports/>
     <lint.more/>
     <!-- JaCoCo (-Pcoverage) fills it in; the same two switches stand in the launcher. -->
     <argLine/>
@@ -309,6 +313,7 @@
         <configuration>
           <argLine>@{argLine} ${jvm.switches} ${test.jit} -XX:+UseSerialGC -Xmn96m</argLine>
           <forkCount>${test.forks}</forkCount>
+          <reportsDirectory>${project.build.directory}/surefire-reports/${test.reports}</reportsDirectory>
           <systemPropertyVariables>
             <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
             <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
@@ -379,8 +384,8 @@
       </dependencies>
     </profile>
     <!--
-      In the modules, this profile compiles the tests in src/full and src/browser, which need a browser, Go or a C
-      compiler. Those tests start processes that need the cores too, so each JVM runs one class at a time.
+      Compiles and runs the tests in src/full too, which need a browser, Go or a C compiler. Their classes have a folder
+      of their own, so that a build without this profile does not find them.
     -->
     <profile>
       <id>full</id>
@@ -388,20 +393,53 @@
       <modules>
         <module>evaluation/bench</module>
       </modules>
-      <properties><test.parallel>false</test.parallel></properties>
+      <properties>
+        <test.parallel>false</test.parallel>
+        <full.classes>${project.build.directory}/full-test-classes</full.classes>
+      </properties>
       <build>
         <plugins>
-          <!-- The gate and the long suite start their own JVMs, with this class path. -->
           <plugin>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
-                <id>test-classpath</id>
-                <phase>package</phase>
-                <goals><goal>build-classpath</goal></goals>
-                <configuration><outputFile>${project.build.directory}/test-classpath</outputFile></configuration>
+                <id>full</id>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/src/full/java</compileSourceRoots>
+                  <outputDirectory>${full.classes}</outputDirectory>
+                </configuration>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables><PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD></environmentVariables>
+            </configuration>
+            <executions>
+              <execution>
+                <id>full</id>
+                <goals><goal>test</goal></goals>
+                <configuration>
+                  <testClassesDirectory>${full.classes}</testClassesDirectory>
+                  <additionalClasspathElements>${project.build.testOutputDirectory}</additionalClasspathElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The scripts in .ci compile once, and then build with this profile, which uses those classes as they are. -->
+    <profile>
+      <id>compiled</id>
+      <activation><property><name>compiled</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration><skipMain>true</skipMain><skip>true</skip></configuration>
           </plugin>
         </plugins>
       </build>

@@ -5,93 +5,45 @@ JAVA_HOME=$(bin/find-jdk)
 MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Xmx2g -Xms1g ${MAVEN_OPTS:-}"
 export JAVA_HOME MAVEN_OPTS
 
-missing=
-
-# require COMMAND PACKAGE...: notes the Debian packages to install if the command is missing.
-require() {
-  command -v "$1" >/dev/null || { shift && missing="$missing $*"; }
-}
-
-require "${CHROMIUM:-chromium}" chromium
-require "${FIREFOX:-firefox-esr}" firefox-esr
-require pulseaudio pulseaudio
-require certutil libnss3-tools
-require go golang
-require cc gcc libc6-dev
-require strip binutils
-require ssh-agent openssh-client
-require ip iproute2
-require gdal_translate gdal-bin
-require soffice libreoffice-calc-nogui
-require pgrep procps
-require opusinfo opus-tools
-require prometheus-alertmanager prometheus-alertmanager
-require /usr/sbin/nginx nginx
-require caddy caddy
-require node nodejs
-require npm npm
-require gpg gpg
-require gpg-agent gpg-agent
-"${PYTHON:-/usr/bin/python3}" -c 'import openpyxl' 2>/dev/null || missing="$missing python3-openpyxl"
-"${PYTHON:-/usr/bin/python3}" -c 'import aiosmtpd' 2>/dev/null || missing="$missing python3-aiosmtpd"
-"${PYTHON:-/usr/bin/python3}" -c 'import cbor2' 2>/dev/null || missing="$missing python3-cbor2"
-"${PYTHON:-/usr/bin/python3}" -c 'import cryptography' 2>/dev/null || missing="$missing python3-cryptography"
-for tool in curl git jq unzip zip; do
-  require $tool $tool
-done
-
-require openssl openssl
-"${PYTHON:-/usr/bin/python3}" -c 'import ensurepip' 2>/dev/null || missing="$missing python3-venv"
-
-# install_from_pypi PROGRAM REQUIREMENT...: gives a missing program a Python environment of its own.
-install_from_pypi() {
-  [ ! -x "$1" ] || return 0
-  echo "ci: installing ${1##*/}"
-  environment=${1%/bin/*}
-  shift
-  "${PYTHON:-/usr/bin/python3}" -m venv "$environment"
-  "$environment/bin/pip" install -q "$@"
-}
-
 # TakyTest uses the TAK server taky, and CddlSchemaTest the CDDL validator zcbor.
 TAKY_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/taky-0.10/bin
 ZCBOR_BIN=${XDG_CACHE_HOME:-$HOME/.cache}/hotline-ci/zcbor-0.9.1/bin
 export TAKY_BIN ZCBOR_BIN
-install_taky() { install_from_pypi "$TAKY_BIN/taky" taky==0.10 'setuptools<81'; }
-install_zcbor() { install_from_pypi "$ZCBOR_BIN/zcbor" zcbor==0.9.1 cbor2==5.6.5; }
 
-install_missing() {
-  [ -n "$missing" ] || return 0
-  if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then
-    echo "ci: install these Debian packages or their equivalents, and run again:$missing" >&2
-    exit 1
-  fi
-  echo "ci: installing$missing"
-  apt-get update -qq
-  # shellcheck disable=SC2086 # a list of words
-  DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $missing >/dev/null
-  # The tests start their own servers, so a service that was installed for them must not run.
-  for package in $missing; do
-    case $package in
-      prometheus-alertmanager | nginx | caddy)
-        systemctl disable --now "$package" >/dev/null 2>&1 || service "$package" stop >/dev/null 2>&1 || true
-        ;;
-    esac
-  done
-}
+# The summary counts the reports of tests that are written from now on.
+started=$(date -u +%Y-%m-%dT%H:%M:%SZ)
+status=0
 
-# build MAVEN-ARGUMENT...: builds the jars and all tests, and writes the class paths for run_suite.
+# build MAVEN-ARGUMENT...: builds the jars and all tests.
 build() {
   mvn -B package -Pfull -DskipTests "$@"
 }
 
-# run_suite MODULES JAVA-OPTION...: runs the tests of built modules (package hotline.testkit.runner).
-run_suite() {
-  tested=$1
+# run_stage STAGE MAVEN-ARGUMENT...: runs a stage of a suite. A failure sets $status, and ends nothing.
+run_stage() {
+  stage=$1
   shift
-  # shellcheck disable=SC2086 # a list of words
-  "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@" \
-    -cp "testkit/target/classes:$(cat testkit/target/test-classpath)" hotline.testkit.runner.SuiteRunner $tested
+  echo "ci: running the $stage tests"
+  # Jazzer only replays its stored inputs. Its hooks would slow all other tests threefold.
+  mvn -B -q -T1 --fail-at-end package -Pfull -Dcompiled -Denforcer.skip -Dmaven.test.failure.ignore \
+    -Dhotline.stage="$stage" -Dtest.reports="$stage" -Djazzer.hooks=false -Dsurefire.timeout=10800 "$@" ||
+    status=1
+}
+
+# run_suite SUITE MAVEN-ARGUMENT...: runs the simulated tests on all cores, and then the others one at a time.
+run_suite() {
+  suite=$1
+  shift
+  # Less inlining makes the optimising compiler cheaper, which matters when all cores are busy.
+  run_stage simulated -Dhotline.suite="$suite" -Dtest.forks=1C "$@" \
+    -Dtest.jit='-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5'
+  run_stage real-time -Dhotline.suite="$suite" -Dtest.forks=1 "$@"
+}
+
+# finish [whole]: prints the summary of all tests, and exits with the verdict.
+finish() {
+  "$JAVA_HOME/bin/java" -cp testkit/target/classes hotline.testkit.TestSummary "$started" "$@" || status=1
+  exit $status
 }
 
 refuse() {
@@ -115,8 +67,12 @@ modules_of() {
       bin/modules | sed 's|.*/||' | tr '\n' ' ')browser jdk17 release"
 }
 
-# Prints the number that selects the gate's seeds: the day of the latest commit, counted from 1970.
-default_rotation() {
-  seconds=$([ -e .git ] && git log -1 --format=%ct 2>/dev/null) || seconds=0
-  echo $((seconds / 86400))
+# select_parts PART...: sets $selection to the arguments with which Maven runs only these parts.
+select_parts() {
+  modules=
+  for part; do
+    modules=$(echo "$modules" && modules_of "$part")
+  done
+  selection=
+  [ $# = 0 ] || selection="-Dhotline.parts=$(echo "$@" | tr ' ' ,) -am -pl $(echo "$modules" | grep . | tr '\n' ,)testkit"
 }

@@ -13,8 +13,6 @@
   <properties>
     <test.parallel>false</test.parallel>
     <test.forks>2</test.forks>
-    <!-- In this order, the slow CommandsTest starts early, and the other JVM is not left idle at the end. -->
-    <surefire.runOrder>alphabetical</surefire.runOrder>
     <!-- The toolchain's JDK, if Maven runs on an older one. -->
     <summary.java>java</summary.java>
   </properties>
@@ -34,27 +32,6 @@
       <dependencies>
         <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <environmentVariables><PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD>1</PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD></environmentVariables>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/full/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- The bill of materials and the list of licences. The gate checks them, and the release ships them. -->
     <profile>
@@ -160,7 +137,7 @@
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-cp</argument>
                 <argument>${project.basedir}/../testkit/target/classes</argument>
-                <argument>hotline.testkit.runner.QuickSummary</argument>
+                <argument>hotline.testkit.TestSummary</argument>
                 <argument>${maven.build.timestamp}</argument>
               </arguments>
             </configuration>

@@ -28,8 +28,6 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-          # GoingBackTest builds the earlier releases from the history.
-          fetch-depth: 0
       - name: Allow Git to read the checkout, which belongs to another user
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-java@v4
@@ -44,7 +42,6 @@ jobs:
           name: test-reports
           path: |
             **/target/surefire-reports
-            **/target/test-logs
             **/target/child-java/stderr.log
 
   demo-on-macos:

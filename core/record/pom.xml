@@ -32,25 +32,6 @@
 
   <!-- The fastest signature engine, where it exists. One platform at a time: both jars name their library alike. -->
   <profiles>
-    <!-- Tools of others, brought by the Go tool chain. -->
-    <profile>
-      <id>full</id>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>generate-test-sources</phase>
-                <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>src/full/java</source></sources></configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <profile>
       <id>accp-x86_64</id>
       <activation><os><name>Linux</name><arch>amd64</arch></os></activation>

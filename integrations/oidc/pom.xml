@@ -15,5 +15,6 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-api</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -13,5 +13,6 @@
 
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

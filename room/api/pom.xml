@@ -15,6 +15,7 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -15,5 +15,6 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-airspace</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -7,9 +7,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a test class that can fail on a busy machine, because the product has limits in real time,
- * as in a call or an election. The gate and the long suite run these classes after all others, and
- * start one beside another only while a core is idle.
+ * Marks a test that runs in real time, because its subject is a process, a port, Raft or a race. It
+ * is not part of {@code mvn verify}. The gate and the long suite run such tests last and one at a
+ * time, so that each has a core to spare.
  */
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,16 +11,15 @@ import java.util.stream.LongStream;
  * The three test suites, and the seeds and sizes that tests use in each. The system property {@code
  * hotline.suite} selects the suite.
  *
- * <p>Each suite always contains the same tests. In {@link #GATE}, the system property {@code
- * rotation} selects their seeds and cases. Consecutive numbers together cover those of the long
- * suite. The number also selects the {@linkplain #selectNewSeeds new seeds} of any suite.
+ * <p>The seeds and cases of {@link #QUICK} and {@link #GATE} are fixed, so that their verdict
+ * depends only on the sources. Only {@link #LONG} explores {@linkplain #selectNewSeeds new seeds}.
  */
 public enum Suite {
   /** The suite that {@code mvn verify} runs. It always contains the same tests. */
   QUICK,
   /**
    * The suite that the CI script {@code .ci/run} runs after the quick suite. It contains slower
-   * tests, and repeats a quick test only with other seeds or with Ratis.
+   * tests, and repeats a quick test only with Ratis.
    */
   GATE,
   /**
@@ -53,24 +52,17 @@ public enum Suite {
     };
   }
 
-  /** Returns the rotation number, or 0 if none is given. */
-  private static int ciRunNumber() {
-    String number = System.getProperty("rotation", "0");
-    if (!number.matches("[0-9]{1,9}")) {
-      throw new IllegalArgumentException(
-          "-Drotation=" + number + " is not valid. Use a number from 0 to 999999999.");
-    }
-    return Integer.parseInt(number);
-  }
-
   /**
-   * Returns and prints seeds that no run with another rotation number has used, so that nobody can
-   * have chosen them.
+   * Returns and prints seeds that nobody can have chosen, or none outside the long suite. They
+   * follow from the system property {@code hotline.seed}, which {@code .ci/long} sets.
    *
    * @param count at most 10,000
    */
   public static IntStream selectNewSeeds(int count) {
-    int first = FIRST_NEW_SEED + ciRunNumber() % 100_000 * NEW_SEEDS_MAX;
+    if (!isLong()) {
+      return IntStream.empty();
+    }
+    int first = FIRST_NEW_SEED + Integer.getInteger("hotline.seed", 0) % 100_000 * NEW_SEEDS_MAX;
     System.out.printf("%d new seeds, from %d on%n", count, first);
     return IntStream.range(first, first + count);
   }
@@ -82,7 +74,7 @@ public enum Suite {
 
   /**
    * Returns whether the long suite also runs what it otherwise omits: the classes that the other
-   * suites run unchanged, every earlier release, and the whole soak.
+   * suites run unchanged, and the whole soak.
    */
   public static boolean includesAll() {
     return Boolean.getBoolean(ALL_PROPERTY_NAME);
@@ -98,61 +90,25 @@ public enum Suite {
   }
 
   /**
-   * Returns the random seeds for an expensive property test in the running suite, or only the seed
-   * given by {@code -Dseed=N}.
+   * Returns the seeds for an expensive property test, or only the seed given by {@code -Dseed=N}.
    *
-   * @param fixedSeedCount the number of seeds that {@link #QUICK} runs; {@link #GATE} runs the same
-   *     number of other seeds, chosen by the rotation number, if the test is a {@link RotatingTest}
-   * @param totalSeedCount the number of seeds that the long suite runs
+   * @param usualCount the number of seeds in {@link #QUICK} and {@link #GATE}
+   * @param longCount the number of seeds in {@link #LONG}
    */
-  public static LongStream selectSeeds(int fixedSeedCount, int totalSeedCount) {
+  public static LongStream selectSeeds(int usualCount, int longCount) {
     Long selectedSeed = Long.getLong("seed");
     return selectedSeed == null
-        ? current().selectSeeds(fixedSeedCount, totalSeedCount, ciRunNumber())
+        ? LongStream.range(0, isLong() ? longCount : usualCount)
         : LongStream.of(selectedSeed);
   }
 
-  LongStream selectSeeds(int fixedSeedCount, int totalSeedCount, int ciRunNumber) {
-    return switch (this) {
-      case QUICK -> LongStream.range(0, fixedSeedCount);
-      case GATE ->
-          consecutiveIndexesForCiRun(totalSeedCount - fixedSeedCount, fixedSeedCount, ciRunNumber)
-              .mapToLong(index -> fixedSeedCount + index);
-      case LONG -> LongStream.range(0, totalSeedCount);
-    };
-  }
-
   /**
-   * Works like {@link #selectSeeds(int, int)}, but includes the fixed seeds in {@link #GATE} too.
-   * Use it in a test that also asserts something about all of its seeds together, such as the cases
-   * that they cover, which an arbitrary selection need not satisfy.
-   */
-  public static LongStream selectSeedsWithFixed(int fixedSeedCount, int totalSeedCount) {
-    LongStream selected = selectSeeds(fixedSeedCount, totalSeedCount);
-    return current() == GATE && Long.getLong("seed") == null
-        ? LongStream.concat(LongStream.range(0, fixedSeedCount), selected)
-        : selected;
-  }
-
-  /**
-   * Selects the test cases for the running suite: the first {@code quickCaseCount} cases for {@link
-   * #QUICK}, {@code gateCaseCount} cases chosen by the rotation number for {@link #GATE}, and all
-   * cases for {@link #LONG}.
+   * Returns the given number of first cases in {@link #QUICK} or {@link #GATE}, and all otherwise.
    */
   public static <T> List<T> selectCases(List<T> allCases, int quickCaseCount, int gateCaseCount) {
-    return current().selectCases(allCases, quickCaseCount, gateCaseCount, ciRunNumber());
-  }
-
-  <T> List<T> selectCases(
-      List<T> allCases, int quickCaseCount, int gateCaseCount, int ciRunNumber) {
-    return switch (this) {
-      case QUICK -> allCases.stream().limit(quickCaseCount).toList();
-      case GATE ->
-          consecutiveIndexesForCiRun(allCases.size(), gateCaseCount, ciRunNumber)
-              .mapToObj(allCases::get)
-              .toList();
-      case LONG -> allCases;
-    };
+    return allCases.stream()
+        .limit(sizeForCurrentSuite(quickCaseCount, gateCaseCount, allCases.size()))
+        .toList();
   }
 
   /** Returns whether the scenario tests of a class order their statements with Ratis. */
@@ -171,13 +127,15 @@ public enum Suite {
         return this == LONG;
       }
     }
+    if (isMarkedRealTime(testClass, method)) {
+      return this != QUICK;
+    }
     // The gate follows the quick suite, which has already run this test.
-    return this != GATE || method.isAnnotationPresent(RotatingTest.class) || usesRatis(testClass);
+    return this != GATE || usesRatis(testClass);
   }
 
-  /** Returns {@code count} consecutive indexes below {@code size}, wrapping around at the end. */
-  private static IntStream consecutiveIndexesForCiRun(int size, int count, int ciRunNumber) {
-    return IntStream.range(0, Math.min(count, size))
-        .map(offset -> (int) (((long) ciRunNumber * count + offset) % size));
+  static boolean isMarkedRealTime(Class<?> testClass, Method method) {
+    return testClass.isAnnotationPresent(RealTime.class)
+        || method.isAnnotationPresent(RealTime.class);
   }
 }

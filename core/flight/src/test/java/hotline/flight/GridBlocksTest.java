@@ -28,7 +28,7 @@ class GridBlocksTest {
 
   @Test
   void blocksContainEveryPointOfTheRouteAndNoSquareFarFromIt() {
-    Suite.selectSeedsWithFixed(60, 600)
+    Suite.selectSeeds(120, 600)
         .forEach(seed -> {
           List<ExactVolume> route = randomRoute(Chance.of(seed));
           List<ExactVolume> blocks = FlightAirspace.broad(route).declared();

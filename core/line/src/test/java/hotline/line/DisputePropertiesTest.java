@@ -64,7 +64,7 @@ public class DisputePropertiesTest {
   void randomStatementsTriggerEveryRefusalCodeForBreachesIncidentsAndCases() {
     Set<String> triggeredCodes = new TreeSet<>();
     // The test needs at least twenty generated histories to trigger every refusal code.
-    Suite.selectSeedsWithFixed(20, 200)
+    Suite.selectSeeds(40, 200)
         .forEach(seed ->
             generateHistory(seed).outcomes.stream()
                 .map(Outcome::code)

@@ -73,7 +73,7 @@ class PartyAutonomyTest {
     Map<Ending, Integer> offerCountByEnding = new EnumMap<>(Ending.class);
     Map<ProposalEnd.Ending, Integer> proposalCountByEnding =
         new EnumMap<>(ProposalEnd.Ending.class);
-    Suite.selectSeedsWithFixed(7, 250)
+    Suite.selectSeeds(14, 250)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           TestLine line =

@@ -31,7 +31,7 @@ class StateReplayPropertiesTest {
   @Test
   void generatedHistoriesTriggerManyRefusalCodes() {
     Set<String> triggeredCodes = new TreeSet<>();
-    Suite.selectSeedsWithFixed(8, 300)
+    Suite.selectSeeds(16, 300)
         .forEach(seed ->
             generateHistory(seed).outcomes.stream()
                 .map(Outcome::code)

@@ -6,7 +6,6 @@ import hotline.planner.BruteForceOracle.ConflictPair;
 import hotline.planner.Resolution.FlightMove;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Compares the planner with {@link BruteForceOracle} on random problems. */
 class PlannerPropertiesTest {
   private static void forEachSeed(LongConsumer property) {
-    Suite.selectSeedsWithFixed(60, 200)
+    Suite.selectSeeds(120, 200)
         .forEach(seed -> {
           try {
             property.accept(seed);
@@ -155,7 +154,6 @@ class PlannerPropertiesTest {
     });
   }
 
-  @RotatingTest
   @Test
   void checkRejectsExactlyTheForbiddenMovesAndTheNewConflicts() {
     forEachSeed(seed -> {

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Checks the published vectors against the schema with the CDDL validator zcbor. The environment
- * variable {@code ZCBOR_BIN} names the folder of its commands, and .ci/common.sh installs it.
+ * variable {@code ZCBOR_BIN} names the folder of its commands, and .ci/setup installs it.
  */
 @GateTest
 class CddlSchemaTest {

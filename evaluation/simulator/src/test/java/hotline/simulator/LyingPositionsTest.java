@@ -20,7 +20,6 @@ import hotline.simulator.world.Machine;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -77,10 +76,9 @@ class LyingPositionsTest {
   private record Observations(List<List<String>> alertsBySecond, boolean hasReportedAlert) {}
 
   static LongStream seeds() {
-    return Suite.selectSeeds(2, 30);
+    return Suite.selectSeeds(4, 30);
   }
 
-  @RotatingTest
   @ParameterizedTest
   @MethodSource("seeds")
   void everyAlertOfTheRunWithoutReportsStillOccurs(long seed) {

@@ -16,7 +16,6 @@ import hotline.line.fixture.TestLine;
 import hotline.line.fixture.TestSigner;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -155,10 +154,9 @@ class FileClosingTest {
    * Submits random statements that close, reopen or add to an incident, and compares the set of
    * parties that have closed it with an independent model.
    */
-  @RotatingTest
   @Test
   void closingStateMatchesModelForRandomStatements() {
-    Seeds.scaledToSuite(20)
+    Seeds.scaledToSuite(40)
         .forEach(seed -> {
           Chance chance = Chance.of(seed);
           TestLine randomLine = TestLine.createWithParties(false, "east", "north", "south");

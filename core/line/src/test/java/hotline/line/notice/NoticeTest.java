@@ -33,7 +33,6 @@ import hotline.record.cbor.CborBytes;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Mode;
 import hotline.testkit.Chance;
-import hotline.testkit.RotatingTest;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -365,10 +364,9 @@ class NoticeTest {
         .isEqualTo("wrong-mode");
   }
 
-  @RotatingTest
   @Test
   void overlapSearchMatchesPairwiseComparison() {
-    Seeds.scaledToSuite(10)
+    Seeds.scaledToSuite(20)
         .forEach(seed -> {
           TestLine each =
               HistoryGenerator.createForNewLine(Chance.of(seed)).appendRandomEntries(120).line;

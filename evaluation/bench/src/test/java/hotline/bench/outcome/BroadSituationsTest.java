@@ -6,10 +6,12 @@ import hotline.bench.outcome.Arm.Procedure;
 import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
+import hotline.testkit.LongTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Flies constructed situations through the arms with broad flights, and checks their costs. */
+@LongTest
 class BroadSituationsTest extends StraightFlights {
   private static final Procedure LEVELS_READY = Procedure.BROAD_READY.withLevelsKeptBy(1);
   private static final FlownPath APPROACH = path(0, 0, 8_000, 90, 120, -20);

@@ -7,12 +7,14 @@ import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.planner.Displacement;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Looks for near collisions that the study omits or weighs too lightly. */
+@LongTest
 class StudyFairnessTest extends StraightFlights {
   /** A near pass must count as the share of such passes that nearly collide. */
   @Test

@@ -8,6 +8,7 @@ import hotline.bench.outcome.DayEncounter.Origin;
 import hotline.bench.outcome.FlownPath.Box;
 import hotline.flight.FlightAirspace;
 import hotline.planner.Displacement;
+import hotline.testkit.LongTest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Tests the parts of the study. */
+@LongTest
 class StudyPartsTest extends StraightFlights {
   private static final Premises NONE_FOLLOWS = new Premises(60, 0);
 

@@ -10,6 +10,7 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.planner.Displacement;
+import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the study declares flights, divides the levels, and lets its officers act. */
+@LongTest
 class StudyPlanningTest extends StraightFlights {
   private static final Procedure LEVELS_ONLY = Procedure.NONE.withLevelsKeptBy(1);
 

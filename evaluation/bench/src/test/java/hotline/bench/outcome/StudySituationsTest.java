@@ -9,12 +9,14 @@ import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.flight.FlightAirspace;
 import hotline.planner.Displacement;
+import hotline.testkit.LongTest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Flies constructed situations through the study, and compares them with a real day. */
+@LongTest
 class StudySituationsTest extends StraightFlights {
   private static final Procedure LEVELS_ONLY = Procedure.NONE.withLevelsKeptBy(1);
   private static final Procedure LEVELS_READY = Procedure.BROAD_READY.withLevelsKeptBy(1);

@@ -7,6 +7,7 @@ import hotline.bench.outcome.ArmTally.Sum;
 import hotline.bench.outcome.DayEncounter.Ending;
 import hotline.bench.outcome.StudiedFlight.Draw;
 import hotline.flight.FlightAirspace;
+import hotline.testkit.LongTest;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Flies constructed situations through the arms with the watch and with shared positions. */
+@LongTest
 class WatchedSituationsTest extends StraightFlights {
   private static final Days DAYS =
       new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 1, 1);

@@ -20,6 +20,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a STOP is sent while it is still being written to disk, however long that takes. */
 @GateTest
+@RealTime
 class UrgentLaneSlowDiskTest {
   private static final long TIMEOUT_S = 60;
 

@@ -99,8 +99,8 @@ class SkyOracleTest {
   static LongStream seeds(int inGate, int inLongSuite, int newInLongSuite) {
     LongStream usual = seeds(inGate, inLongSuite);
     boolean areNamed = System.getProperty("hotline.skies") != null || Long.getLong("seed") != null;
-    return Suite.isLong() && !areNamed
-        ? LongStream.concat(usual, Suite.selectNewSeeds(newInLongSuite).asLongStream())
-        : usual;
+    return areNamed
+        ? usual
+        : LongStream.concat(usual, Suite.selectNewSeeds(newInLongSuite).asLongStream());
   }
 }

@@ -23,7 +23,7 @@ class MinimaOracleTest {
 
   @Test
   void plansAndWatchApplyTheSameMinima(@TempDir Path folder) throws IOException {
-    MinimaOracle oracle = runOracle(folder, Suite.selectSeedsWithFixed(FIXED_SEED_COUNT, 400));
+    MinimaOracle oracle = runOracle(folder, Suite.selectSeeds(2 * FIXED_SEED_COUNT, 400));
     assertThat(oracle.violations()).isEmpty();
     if (System.getProperty("seed") == null) {
       assertThat(oracle.situations())

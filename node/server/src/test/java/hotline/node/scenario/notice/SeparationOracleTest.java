@@ -31,7 +31,7 @@ class SeparationOracleTest {
   @Test
   void shownConflictsAndProposedMovesMatchTheSeparationModel(@TempDir Path folder)
       throws IOException {
-    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SEED_COUNT, 400).boxed().toList();
+    List<Long> seeds = Suite.selectSeeds(2 * MIN_SEED_COUNT, 400).boxed().toList();
     SeparationChecker findings = runOracle(folder, seeds);
     assertThat(findings.violations()).isEmpty();
     // A single seed, chosen with -Dseed, need not produce every one of the situations below.
@@ -52,7 +52,7 @@ class SeparationOracleTest {
 
   @Test
   void broadFlightsAreSeparatedFromAllOthers(@TempDir Path folder) throws IOException {
-    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SEED_COUNT, 400).boxed().toList();
+    List<Long> seeds = Suite.selectSeeds(2 * MIN_SEED_COUNT, 400).boxed().toList();
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       SeparationChecker findings = SeparationOracle.runWithBroadFlights(line.nodes, seeds);
 
@@ -71,7 +71,7 @@ class SeparationOracleTest {
 
   @Test
   void sortiesThatLoseSeparationAreShownAsConflicts(@TempDir Path folder) throws IOException {
-    List<Long> seeds = Suite.selectSeedsWithFixed(MIN_SORTIE_SEED_COUNT, 30).boxed().toList();
+    List<Long> seeds = Suite.selectSeeds(2 * MIN_SORTIE_SEED_COUNT, 30).boxed().toList();
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       var oracle = new SortieOracle(line.nodes, seeds);
       oracle.shiftAtRandom();

@@ -1,8 +1,7 @@
-package hotline.testkit.runner;
+package hotline.testkit;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import hotline.testkit.Suite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

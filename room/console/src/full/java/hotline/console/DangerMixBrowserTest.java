@@ -12,7 +12,6 @@ import hotline.api.request.MessageRequest;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.PredictedMiss.MissThreat;
 import hotline.testkit.GateTest;
-import hotline.testkit.RotatingTest;
 import hotline.testkit.Suite;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,7 +135,6 @@ class DangerMixBrowserTest extends BrowserTest {
     assertThat(faults).as(stage).isEqualTo(List.of());
   }
 
-  @RotatingTest
   @ParameterizedTest
   @MethodSource("seeds")
   void stopAndPhrasesAreInViewWhileTheOfficerAcknowledgesEverything(long seed) {
