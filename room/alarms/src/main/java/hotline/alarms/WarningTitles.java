@@ -35,6 +35,7 @@ final class WarningTitles {
       case TLS_FAILED -> Sentence.of("todo.warning.tls-failed", party);
       case NO_ADDRESS -> Sentence.of("todo.warning.no-address", party);
       case LARGE_PACKETS_LOST -> Sentence.of("todo.warning.large-packets", party);
+      case OTHER_RELEASE -> Sentence.of("todo.warning.other-release", party);
       case CLOCK_OFFSET -> Sentence.of("todo.warning.clock", party);
       case CATCHING_UP -> Sentence.of("todo.warning.catching-up");
       case FOLLOWER_BEHIND -> Sentence.of("todo.warning.behind", party);

@@ -17,6 +17,11 @@ public record BuildInfo(String version, String commit) {
   /** The version and commit of the running program. */
   public static final BuildInfo CURRENT = readFromResource();
 
+  /** Returns whether a text from another program can be displayed as the name of a release. */
+  public static boolean isVersion(String text) {
+    return text.matches("[0-9A-Za-z.+-]{1,40}");
+  }
+
   private static BuildInfo readFromResource() {
     try (InputStream resource = BuildInfo.class.getResourceAsStream("build.txt")) {
       if (resource == null) {

@@ -263,6 +263,7 @@ final class NodeWiring implements Closeable {
               PeerMonitor.start(
                   config,
                   this.urgentWiring::isParty,
+                  party -> baseWiring.config().runsFullNode(party),
                   transport,
                   warnings,
                   environment.clock(),

@@ -8,7 +8,7 @@ import java.io.ByteArrayOutputStream;
 /**
  * The heartbeat between nodes: an urgent call with an empty body. A caller that sends {@code
  * Prefer: return=minimal} gets an answer without a body, which carries the called node's {@link
- * #recordStateDigest} instead. Releases up to 0.2.0 ignore that header.
+ * #recordStateDigest} instead.
  */
 public final class Heartbeat {
   /** The name of the request header with which a client states its preferences (RFC 7240). */

@@ -30,6 +30,7 @@ public final class HttpPeerTransport implements PeerTransport {
   private static final int HTTP_STATUS_CERTIFICATE_REFUSED = 401;
   private static final int STATUS_NOT_FOUND = 404;
   private static final int STATUS_UNAVAILABLE = 503;
+  private static final int RELEASE_REPLY_BYTES_MAX = 1_024;
   private static final String HTTPS_SCHEME = "https";
 
   /** The addresses of each party, one for each of its machines. */
@@ -184,6 +185,13 @@ public final class HttpPeerTransport implements PeerTransport {
       meter.onHeartbeatFailed();
       throw e;
     }
+  }
+
+  /** Asks a party's node for the name of its release. */
+  PeerReply readRelease(String party) throws IOException {
+    return send(party, PeerRequest.get(ReleaseMonitor.PATH, Map.of(), RELEASE_REPLY_BYTES_MAX))
+        .reply()
+        .toPeerReply();
   }
 
   /** Tests the path to the machine that receives the party's urgent calls. */

@@ -11,7 +11,7 @@ import java.util.Optional;
  *     delaying an urgent message by more than about a second
  * @param recordVersion an opaque value from the party's latest answer to a heartbeat, which changes
  *     whenever its checkpoints or the state of its sequencer change. It is empty if the party does
- *     not answer heartbeats at present, or runs a release that sends no such value.
+ *     not answer heartbeats at present, or sends no such value.
  */
 public record LinkStatus(Duration roundTrip, int bulkBytes, Optional<String> recordVersion) {
   /** The status of a link that is not measured: no delay and no limit. */

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 
 /**
  * Raises a warning while the network path to one party silently drops large packets. This node's
- * own calls pass such a path because of the {@link SegmentLimit}, but the calls of an older node do
- * not.
+ * own calls pass such a path because of the {@link SegmentLimit}, but those of a proxy or of other
+ * software may not.
  */
 final class PathMonitor implements Closeable {
   /** The delay before the first probe, which leaves a slow link to the first handshakes. */

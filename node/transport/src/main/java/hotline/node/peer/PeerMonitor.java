@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Sends a heartbeat to each other party every four seconds, and raises an alarm while a party does
  * not answer.
  *
- * <p>The heartbeat is an urgent call with an empty body, which nodes of every version answer at
- * once (with HTTP status 422). It takes the same route as a STOP. A party therefore counts as
- * unreachable if only its additional host machines answer, because they cannot alert an officer.
- * Any other status may come from a gateway whose node is dead, and does not count as an answer.
+ * <p>The heartbeat is an urgent call with an empty body, which a node answers at once (with HTTP
+ * status 422). It takes the same route as a STOP. A party therefore counts as unreachable if only
+ * its additional host machines answer, because they cannot alert an officer. Any other status may
+ * come from a gateway whose node is dead, and does not count as an answer.
  *
  * <p>The only other evidence is a signed receipt for a message that was just sent, which can arrive
  * on a lossy link while the heartbeats time out. Other statements show only that the party can
@@ -77,6 +77,7 @@ public final class PeerMonitor implements Closeable {
       DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneOffset.UTC);
 
   private final Predicate<String> isMonitored;
+  private final Predicate<String> runsFullNode;
   private final PeerTransport transport;
   private final Warnings warnings;
   private final InstantSource clock;
@@ -94,6 +95,9 @@ public final class PeerMonitor implements Closeable {
 
     /** Null if the transport does not use a network. */
     private final @Nullable PathMonitor pathMonitor;
+
+    /** Null if the transport does not use a network. */
+    private final @Nullable ReleaseMonitor releaseMonitor;
 
     /** How long the party has not answered, excluding pauses of this node. */
     private Duration timeWithoutAnswer = Duration.ZERO;
@@ -113,6 +117,15 @@ public final class PeerMonitor implements Closeable {
                   warnings,
                   threads)
               : null;
+      this.releaseMonitor =
+          transport instanceof HttpPeerTransport http
+              ? new ReleaseMonitor(
+                  party,
+                  () -> isMonitored.test(party) && runsFullNode.test(party),
+                  () -> http.readRelease(party),
+                  warnings,
+                  threads)
+              : null;
     }
 
     private void start() {
@@ -120,12 +133,18 @@ public final class PeerMonitor implements Closeable {
       if (pathMonitor != null) {
         pathMonitor.start();
       }
+      if (releaseMonitor != null) {
+        releaseMonitor.start();
+      }
     }
 
     private void close() {
       heartbeatLoop.close();
       if (pathMonitor != null) {
         pathMonitor.close();
+      }
+      if (releaseMonitor != null) {
+        releaseMonitor.close();
       }
     }
 
@@ -135,15 +154,21 @@ public final class PeerMonitor implements Closeable {
         return RETRY_DELAY_IF_REFUSED;
       }
       long startNs = threads.nanoTime();
+      boolean isAnswered = false;
       try {
         int status = transport.post(party, Call.URGENT, EMPTY_BODY).status();
-        if (status != HTTP_STATUS_OF_HEARTBEAT) {
+        isAnswered = status == HTTP_STATUS_OF_HEARTBEAT;
+        if (!isAnswered) {
           return RETRY_DELAY_IF_REFUSED;
         }
       } catch (IOException e) {
         // The failure need not be recorded here, because checkSilence counts the time since the
         // party last answered.
         return e instanceof SSLException ? RETRY_DELAY_IF_REFUSED : RETRY_DELAY_IF_UNREACHABLE;
+      } finally {
+        if (releaseMonitor != null) {
+          releaseMonitor.onHeartbeat(isAnswered);
+        }
       }
       onAnswered();
       return HEARTBEAT_INTERVAL.minusNanos(
@@ -200,10 +225,12 @@ public final class PeerMonitor implements Closeable {
    * no party, because an observer need not act when a party is unreachable.
    *
    * @param isParty tests whether a name is currently a party of the line
+   * @param runsFullNode tests whether a party currently has more than the urgent profile
    */
   public static PeerMonitor start(
       PeerDirectory config,
       Predicate<String> isParty,
+      Predicate<String> runsFullNode,
       PeerTransport transport,
       Warnings warnings,
       InstantSource clock,
@@ -212,6 +239,7 @@ public final class PeerMonitor implements Closeable {
         new PeerMonitor(
             config.peers().keySet(),
             peer -> isParty.test(config.party()) && isParty.test(peer),
+            runsFullNode,
             transport,
             warnings,
             clock,
@@ -227,11 +255,13 @@ public final class PeerMonitor implements Closeable {
   PeerMonitor(
       Collection<String> parties,
       Predicate<String> isMonitored,
+      Predicate<String> runsFullNode,
       PeerTransport transport,
       Warnings warnings,
       InstantSource clock,
       Threads threads) {
     this.isMonitored = isMonitored;
+    this.runsFullNode = runsFullNode;
     this.transport = transport;
     this.warnings = warnings;
     this.clock = clock;

@@ -39,6 +39,7 @@ class PeerMonitorTest {
       new PeerMonitor(
           List.of("east", "south"),
           partiesOnLine::contains,
+          _ -> true,
           new StubTransport(),
           warnings,
           threads,

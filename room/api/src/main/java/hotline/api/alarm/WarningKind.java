@@ -79,6 +79,7 @@ public enum WarningKind implements WarningId {
   TLS_FAILED("tls-*", PARTY, STOP_AT_RISK, CAUSE_GONE),
   NO_ADDRESS("no-address-*", PARTY, LINK_LOST, CAUSE_GONE_OR_RELOAD, CheckName.PEER),
   LARGE_PACKETS_LOST("large-packets-*", PARTY, STOP_AT_RISK, CAUSE_GONE),
+  OTHER_RELEASE("other-release-*", PARTY, INFORMATION, CAUSE_GONE),
   CLOCK_OFFSET("clock-*", PARTY, CHECK_AT_RISK, CAUSE_GONE, CheckName.CLOCK),
   CATCHING_UP("catching-up", NONE, CHECK_AT_RISK, CAUSE_GONE, CheckName.RECORD),
   FOLLOWER_BEHIND("behind-*", PARTY, CHECK_AT_RISK, CAUSE_GONE),

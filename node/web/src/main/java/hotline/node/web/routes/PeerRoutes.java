@@ -1,5 +1,6 @@
 package hotline.node.web.routes;
 
+import hotline.api.BuildInfo;
 import hotline.api.RefusalCodes;
 import hotline.node.peer.FileRange;
 import hotline.node.peer.Heartbeat;
@@ -8,6 +9,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.PeerReply;
 import hotline.node.peer.PeerRole;
+import hotline.node.peer.ReleaseMonitor;
 import hotline.node.web.http.BodyReader;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.Route;
@@ -68,7 +70,7 @@ public final class PeerRoutes {
         return toResponse(refusal.get());
       }
       if (call.isEmpty()) {
-        return serveLogFile(request, subPath);
+        return handleRead(request, subPath);
       }
       // Report the caller's clock time before reading the body. On a slow link, the time spent
       // reading could otherwise be mistaken for clock skew.
@@ -97,8 +99,14 @@ public final class PeerRoutes {
   public WebResponse handle(WebRequest request, List<String> subPath) {
     Optional<Call> call = matchCall(request, subPath);
     return call.isEmpty()
-        ? serveLogFile(request, subPath)
+        ? handleRead(request, subPath)
         : handlePost(request, call.get(), BodyReader.read(request, call.get().bodyBytesMax()));
+  }
+
+  private WebResponse handleRead(WebRequest request, List<String> subPath) {
+    return request.method().equals("GET") && subPath.equals(List.of(ReleaseMonitor.PATH))
+        ? WebResponse.text(HTTP_OK, BuildInfo.CURRENT.version())
+        : serveLogFile(request, subPath);
   }
 
   private WebResponse handlePost(WebRequest request, Call call, byte[] body) {
