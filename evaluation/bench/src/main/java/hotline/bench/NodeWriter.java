@@ -163,11 +163,6 @@ final class NodeWriter implements Writers.Writer, Submitter {
   }
 
   @Override
-  public boolean supportsPipelining() {
-    return hostSubmitter.supportsPipelining();
-  }
-
-  @Override
   public int submitPipelinedBatch(List<Statement> batch) {
     return markRecorded(batch, hostSubmitter.submitPipelinedBatch(batch));
   }

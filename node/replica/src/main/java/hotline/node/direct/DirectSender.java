@@ -30,14 +30,7 @@ import java.util.stream.Collectors;
 final class DirectSender implements Closeable {
   private static final Duration IDLE_ROUND_INTERVAL = Duration.ofMinutes(1);
 
-  /**
-   * The delay before retrying a node whose release does not support direct delivery. It is retried
-   * because it may be upgraded.
-   */
-  private static final Duration UNSUPPORTED_PEER_RETRY_DELAY = Duration.ofSeconds(30);
-
   private static final int HTTP_STATUS_STORED = 204;
-  private static final int HTTP_NOT_FOUND = 404;
   private static final int HTTP_UNPROCESSABLE = 422;
 
   private final String recipientParty;
@@ -99,9 +92,6 @@ final class DirectSender implements Closeable {
         reply = transport.post(recipientParty, Call.DIRECT, next.statement().bytes());
       } catch (IOException e) {
         return backoff.recordFailureAndGetDelay();
-      }
-      if (reply.status() == HTTP_NOT_FOUND) {
-        return UNSUPPORTED_PEER_RETRY_DELAY;
       }
       if (reply.status() == HTTP_STATUS_STORED || isFinalRefusal(reply)) {
         storedByStatementId.put(next.id(), reply.status() == HTTP_STATUS_STORED);

@@ -28,11 +28,10 @@ import org.slf4j.LoggerFactory;
  * Sends the statements in the outbox to the host, oldest first, until each one is recorded or can
  * never be.
  *
- * <p>Several batches of one chain can be in flight, if the host has confirmed that it supports
- * pipelining. Each batch continues the previous one. Together they stay within the link's budget
- * for routine data, so that they do not delay urgent messages. After any failure the sender waits
- * for all calls to end, and resumes with the oldest statement that the host has not promised to
- * record.
+ * <p>Several batches of one chain can be in flight. Each batch continues the previous one. Together
+ * they stay within the link's budget for routine data, so that they do not delay urgent messages.
+ * After any failure the sender waits for all calls to end, and resumes with the oldest statement
+ * that the host has not promised to record.
  *
  * <p>The host's refusals are not signed, and a host that refuses a statement can still record it
  * later. A statement therefore leaves the outbox only if the {@link VerifiedRecord} contains it, or
@@ -50,16 +49,10 @@ public final class OutboxSender implements Closeable {
   private static final Duration PROMISE_TIMEOUT = Duration.ofSeconds(10);
 
   /**
-   * How long statements are sent one at a time after a batch has failed. The failure may mean that
-   * the host runs an older release, which rejects batches.
+   * How long statements are sent one at a time after a batch has failed. Only a statement that is
+   * sent alone gets a reason for its refusal.
    */
   private static final Duration BATCHING_PAUSE_AFTER_FAILURE = Duration.ofSeconds(5);
-
-  /**
-   * How long to wait before asking the host again whether it accepts several batches in flight
-   * (pipelining), after it has not confirmed this.
-   */
-  private static final Duration PIPELINING_PROBE_INTERVAL = Duration.ofMinutes(1);
 
   private final Outbox outbox;
   private final Submitter submitter;
@@ -86,12 +79,6 @@ public final class OutboxSender implements Closeable {
   private final SendWindow sendWindow = new SendWindow();
 
   /**
-   * Whether the host has confirmed, since the last failure, that it accepts several batches in
-   * flight (pipelining).
-   */
-  private boolean pipeliningConfirmed;
-
-  /**
    * Whether a call to the host has failed and the sender is waiting for all other calls to end
    * before it sends again.
    */
@@ -102,9 +89,6 @@ public final class OutboxSender implements Closeable {
 
   /** The monotonic time until which statements are sent one at a time instead of in batches. */
   private long batchingResumesAtNs;
-
-  private long nextPipeliningProbeAtNs;
-  private boolean pipeliningProbeInProgress;
 
   /**
    * Creates a sender without starting it.
@@ -123,7 +107,6 @@ public final class OutboxSender implements Closeable {
     this.onRefused = onRefused;
     this.threads = threads;
     this.batchingResumesAtNs = threads.nanoTime();
-    this.nextPipeliningProbeAtNs = batchingResumesAtNs;
     this.loop = threads.newLoop("sender", this::handleResultsAndSendDue);
     for (int number = 1; number <= StatementBatch.CALLS_IN_FLIGHT_MAX; number++) {
       hostCallers.add(new HostCaller(threads, "sender call " + number, loop::wake));
@@ -209,11 +192,10 @@ public final class OutboxSender implements Closeable {
     hostCallers.forEach(HostCaller::handleResultIfCallEnded);
     heldStatements.retainWaiting(outbox);
     if (awaitingCallsAfterFailure) {
-      if (!sendWindow.isEmpty() || pipeliningProbeInProgress) {
+      if (!sendWindow.isEmpty()) {
         return LOOP_DELAY_MAX;
       }
       awaitingCallsAfterFailure = false;
-      pipeliningConfirmed = false;
       if (hostUnreachable) {
         hostUnreachable = false;
         return backoff.recordFailureAndGetDelay();
@@ -233,10 +215,7 @@ public final class OutboxSender implements Closeable {
     }
   }
 
-  /**
-   * Sends the oldest statements that the host has not yet promised to record. It does not use
-   * pipelining, which older hosts do not support.
-   */
+  /** Sends the oldest statements that the host has not yet promised to record. */
   private void sendOldestBatch() throws IOException {
     List<Statement> batch = nextBatch(submitter.bytesInFlightMax());
     if (batch.isEmpty()) {
@@ -265,13 +244,11 @@ public final class OutboxSender implements Closeable {
   }
 
   /**
-   * Sends further batches of statements while earlier ones are still in flight, if the host
-   * supports this. Returns how long to wait before trying again.
+   * Sends further batches of statements while earlier ones are still in flight. Returns how long to
+   * wait before trying again.
    */
   private Duration sendPipelinedBatches() throws IOException {
-    while (!isBatchingPaused()
-        && (pipeliningConfirmed || isPipeliningProbeDue())
-        && hostCallers.stream().anyMatch(HostCaller::isIdle)) {
+    while (!isBatchingPaused() && hostCallers.stream().anyMatch(HostCaller::isIdle)) {
       Duration remaining = sendWindow.delayBeforePartialBatch(threads.nanoTime());
       int unsent = outbox.size() - sendWindow.statementCount() - promiseTimeNsByStatementId.size();
       if (remaining.isPositive() && unsent < StatementBatch.STATEMENT_COUNT_MAX) {
@@ -284,31 +261,18 @@ public final class OutboxSender implements Closeable {
           || StatementBatch.encodedSizeBound(batch) > room) {
         break;
       }
-      if (pipeliningConfirmed) {
-        SendWindow.InFlightBatch inFlightBatch = sendWindow.add(batch, threads.nanoTime());
-        idleCaller()
-            .startCall(
-                () -> submitter.submitPipelinedBatch(batch),
-                orderedCount -> onBatchCallEnded(inFlightBatch, orderedCount),
-                reason -> onBatchCallFailed(inFlightBatch, reason));
-      } else {
-        pipeliningProbeInProgress = true;
-        idleCaller()
-            .startCall(
-                submitter::supportsPipelining,
-                this::onPipeliningProbeResult,
-                _ -> onPipeliningProbeResult(false));
-      }
+      SendWindow.InFlightBatch inFlightBatch = sendWindow.add(batch, threads.nanoTime());
+      idleCaller()
+          .startCall(
+              () -> submitter.submitPipelinedBatch(batch),
+              orderedCount -> onBatchCallEnded(inFlightBatch, orderedCount),
+              reason -> onBatchCallFailed(inFlightBatch, reason));
     }
     return LOOP_DELAY_MAX;
   }
 
   private boolean isBatchingPaused() {
     return threads.nanoTime() - batchingResumesAtNs < 0;
-  }
-
-  private boolean isPipeliningProbeDue() {
-    return !pipeliningProbeInProgress && threads.nanoTime() - nextPipeliningProbeAtNs >= 0;
   }
 
   private HostCaller idleCaller() {
@@ -330,14 +294,6 @@ public final class OutboxSender implements Closeable {
                     && !hasUnexpiredPromise(each.id(), nowNs),
             isBatchingPaused() ? 1 : StatementBatch.STATEMENT_COUNT_MAX),
         bytesMax);
-  }
-
-  private void onPipeliningProbeResult(boolean supported) {
-    pipeliningProbeInProgress = false;
-    pipeliningConfirmed = supported;
-    if (!supported) {
-      nextPipeliningProbeAtNs = threads.nanoTime() + PIPELINING_PROBE_INTERVAL.toNanos();
-    }
   }
 
   /**

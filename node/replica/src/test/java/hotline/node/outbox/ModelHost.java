@@ -27,21 +27,9 @@ final class ModelHost implements Submitter {
   /** Whether calls to this host may be reordered, lost, duplicated or only partly processed. */
   boolean injectsFaults;
 
-  /**
-   * Whether this host simulates an older release that accepts only one batch of statements at a
-   * time.
-   */
-  boolean lacksPipelining;
-
   int inFlightByteBudget = Integer.MAX_VALUE;
   int pipelinedBatchCount;
   int outOfOrderBatchCount;
-
-  /**
-   * The number of pipelined batches that were sent to this host while it did not support
-   * pipelining.
-   */
-  int unsupportedPipelinedCallCount;
 
   int maxConcurrentCalls;
   int maxConcurrentBytes;
@@ -83,16 +71,7 @@ final class ModelHost implements Submitter {
   }
 
   @Override
-  public boolean supportsPipelining() {
-    return !lacksPipelining;
-  }
-
-  @Override
   public int submitPipelinedBatch(List<Statement> batch) {
-    if (lacksPipelining) {
-      unsupportedPipelinedCallCount++;
-      return 0;
-    }
     pipelinedBatchCount++;
     int recordedCount = deliverBatch(batch);
     outOfOrderBatchCount += recordedCount == 0 ? 1 : 0;

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests the real {@link OutboxSender} and {@link Outbox} against a simulated host. The host must
  * end up with exactly the signed statements, in order, and must refuse none of them. This must hold
- * even if calls are reordered, duplicated or lost, the sender restarts, or the host is downgraded
- * to a release without pipelining.
+ * even if calls are reordered, duplicated or lost, or the sender restarts.
  */
 class PipelineTest {
   private static final Body STATEMENT_BODY = new TermsBody.Refuse(Merkle.EMPTY_ROOT, "no");
@@ -49,9 +48,6 @@ class PipelineTest {
     if (hosts.size() > 1) {
       assertThat(hosts).as("batches in a pipeline").anyMatch(host -> host.pipelinedBatchCount > 0);
       assertThat(hosts).as("overtaken batches").anyMatch(host -> host.outOfOrderBatchCount > 0);
-      assertThat(hosts)
-          .as("downgrades in flight")
-          .anyMatch(host -> host.unsupportedPipelinedCallCount > 0);
     }
   }
 
@@ -67,9 +63,6 @@ class PipelineTest {
         if (chance.oneIn(30)) {
           fixture.restart();
         }
-        if (chance.oneIn(fixture.host.lacksPipelining ? 4 : 15)) {
-          fixture.host.lacksPipelining = !fixture.host.lacksPipelining;
-        }
         fixture.host.deliverLateCalls();
       }
       fixture.host.injectsFaults = false;
@@ -79,35 +72,27 @@ class PipelineTest {
   }
 
   @Test
-  void hostWithoutPipeliningGetsOneBatchAtATime() throws IOException {
-    assertThat(runWithoutFaults(true, Integer.MAX_VALUE).pipelinedBatchCount).isZero();
-  }
-
-  @Test
-  void hostThatConfirmsPipeliningGetsSeveralBatches() throws IOException {
-    ModelHost host = runWithoutFaults(false, Integer.MAX_VALUE);
+  void severalBatchesAreInFlight() throws IOException {
+    ModelHost host = runWithoutFaults(Integer.MAX_VALUE);
     assertThat(host.pipelinedBatchCount).isPositive();
     assertThat(host.maxConcurrentCalls).isEqualTo(StatementBatch.CALLS_IN_FLIGHT_MAX);
   }
 
   @Test
   void bytesInFlightStayWithinTheBudgetOfTheLink() throws IOException {
-    ModelHost host = runWithoutFaults(false, 2_000);
+    ModelHost host = runWithoutFaults(2_000);
     assertThat(host.pipelinedBatchCount).isPositive();
     assertThat(host.maxConcurrentBytes).isBetween(1_500, 2_000);
   }
 
-  private ModelHost runWithoutFaults(boolean lacksPipelining, int inFlightByteBudget)
-      throws IOException {
+  private ModelHost runWithoutFaults(int inFlightByteBudget) throws IOException {
     try (SenderFixture fixture = new SenderFixture(0, Chance.of(0))) {
-      fixture.host.lacksPipelining = lacksPipelining;
       fixture.host.inFlightByteBudget = inFlightByteBudget;
       for (int step = 0; step < 80; step++) {
         fixture.signStatements(1);
         fixture.threads.advance(Duration.ofMillis(step < 40 ? 60 : 20));
       }
       fixture.drainOutboxAndVerifyRecord();
-      assertThat(fixture.host.unsupportedPipelinedCallCount).isZero();
       return fixture.host;
     }
   }

@@ -85,11 +85,7 @@ class PeerPortBadInputTest {
     for (Call call : Call.values()) {
       for (int length : new int[] {0, 1, 200, call.bodyBytesMax()}) {
         int status = postAndGetStatus(call.path(), CHANCE.bytes(length));
-        if (call == Call.NEXT_BATCH && length == 0) {
-          assertThat(status).as("the probe for pipelining").isEqualTo(204);
-        } else {
-          assertThat(status).as(call + " " + length).isBetween(400, 499);
-        }
+        assertThat(status).as(call + " " + length).isBetween(400, 499);
       }
     }
     for (String path : List.of("urgent/x", "record", "outcomes/tile", "record/tile/0/zzz")) {

@@ -67,10 +67,7 @@ public interface PeerEndpoints {
      * the whole batch.
      */
     BATCH("batch", StatementBatch.BATCH_BYTES_MAX),
-    /**
-     * Submits a batch whose preceding batch has not been answered yet. A call with an empty body
-     * tests whether the host supports this.
-     */
+    /** Submits a batch whose preceding batch has not been answered yet. */
     NEXT_BATCH("next-batch", StatementBatch.BATCH_BYTES_MAX),
     /** Delivers the next part of a sealed file that the caller's party has handed over. */
     EVIDENCE("evidence", 9_216);

@@ -24,7 +24,7 @@ import java.util.List;
 public final class StatementBatch {
   public static final int STATEMENT_COUNT_MAX = 128;
 
-  /** The maximum number of calls that a node has in flight to a host that supports pipelining. */
+  /** The maximum number of calls that a node has in flight to the host. */
   public static final int CALLS_IN_FLIGHT_MAX = 4;
 
   static final int BATCH_BYTES_MAX = 65_536;

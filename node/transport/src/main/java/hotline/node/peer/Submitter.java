@@ -30,14 +30,6 @@ public interface Submitter {
   }
 
   /**
-   * Asks the host whether it supports {@link #submitPipelinedBatch}. Returns false if it does not,
-   * or if no answer is received.
-   */
-  default boolean supportsPipelining() {
-    return false;
-  }
-
-  /**
    * Submits a batch of statements while the preceding batch of the same chain is still in flight.
    * The host orders it after that preceding batch.
    *

@@ -72,16 +72,6 @@ public final class RemoteSubmitter implements Submitter {
   }
 
   @Override
-  public boolean supportsPipelining() {
-    try {
-      return transport.post(keys.host(), PeerEndpoints.Call.NEXT_BATCH, new byte[0]).status()
-          == 204;
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  @Override
   public int bytesInFlightMax() {
     return transport.linkStatus(keys.host()).bulkBytes();
   }

@@ -100,7 +100,7 @@ public final class StatementCallHandler implements Function<byte[], PeerReply> {
    * status 204.
    */
   public PeerReply handlePipelinedBatch(byte[] body) {
-    return body.length == 0 ? PeerReply.empty(204) : handleBatch(body, true);
+    return handleBatch(body, true);
   }
 
   private PeerReply handleBatch(byte[] body, boolean pipelined) {

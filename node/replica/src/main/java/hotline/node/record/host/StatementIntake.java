@@ -284,11 +284,6 @@ public final class StatementIntake implements Submitter {
   }
 
   @Override
-  public boolean supportsPipelining() {
-    return true;
-  }
-
-  @Override
   public int submitPipelinedBatch(List<Statement> batch) {
     return orderBatch(batch, true).size();
   }

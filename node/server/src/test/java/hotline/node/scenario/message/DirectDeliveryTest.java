@@ -186,7 +186,7 @@ class DirectDeliveryTest {
   @Test
   void senderIsWarnedIfHostPromisesButRejectsDirectDelivery() {
     // North records the statement and returns a promise, but South cannot download the entry before
-    // it. North also answers direct deliveries with HTTP 404, as a node of an older release does.
+    // it. North also answers direct deliveries with HTTP 404.
     line.unreachableTargets.put(NORTH + " FILES", true);
     var _ =
         submitAndGetId(line.north(), MessageRequest.Send.toAll(MessageKind.TEXT, "Hello.", "en"));

@@ -180,7 +180,6 @@ class BadStatementsTest {
         statements.add(sign(key, id, southChain, i, statements.getLast().id(), TEXT_BODY));
       }
       PeerEndpoints host = line.peerEndpoints(TwoNodes.NORTH);
-      assertThat(host.post(PeerEndpoints.Call.NEXT_BATCH, new byte[0]).status()).isEqualTo(204);
       assertThat(host.post(PeerEndpoints.Call.NEXT_BATCH, new byte[1]).status()).isEqualTo(422);
 
       List<CompletableFuture<Integer>> statuses = new ArrayList<>();
