@@ -7,8 +7,6 @@ import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
-import hotline.line.commitment.DeclaredVolumes;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Delivery;
 import hotline.line.message.LineMessage;
 import hotline.line.planning.Conflict;
@@ -23,10 +21,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.SigningContext;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.Statement;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +34,8 @@ import java.util.Set;
  * a suspension blocks CONFLICT messages, they are held back until it ends. None is sent for an
  * arranged conflict.
  *
- * <p>Nodes of release 0.2.0 and earlier detect a conflict only where volumes overlap. If the
- * volumes are merely closer than the minima and the earlier party sends nothing, the later party
- * therefore sends the CONFLICT itself.
- *
- * <p>The later party also sends a CONFLICT after it has answered UNABLE. This asks the earlier
- * party to move instead, and the answer shows both parties whether the conflict can be resolved.
+ * <p>The later party sends a CONFLICT after it has answered UNABLE. This asks the earlier party to
+ * move instead, and the answer shows both parties whether the conflict can be resolved.
  */
 final class ConflictMessageSender {
   /**
@@ -56,12 +47,6 @@ final class ConflictMessageSender {
   private static final int CACHED_CONFLICTS_MAX = 10_000;
 
   /**
-   * How long this node waits for a CONFLICT message from the party with the earlier notice before
-   * it sends one itself.
-   */
-  private static final Duration EARLIER_PARTY_GRACE_PERIOD = Duration.ofSeconds(5);
-
-  /**
    * The pause after CONFLICT messages have been sent. Those that become due meanwhile are sent
    * together, and share one checkpoint instead of causing one each.
    */
@@ -70,26 +55,11 @@ final class ConflictMessageSender {
   private final SigningContext context;
   private final Threads threads;
   private final ConflictTracker conflictTracker;
-  private final PrivateStore privateStore;
   private final Arrangements arrangements;
   private final ArrangementEndSender endSender;
 
   /** Used only by the thread that calls {@link #sendDueMessages}. */
   private long nextBurstNs;
-
-  /**
-   * For each conflict that the party with the earlier notice has not reported yet, the monotonic
-   * time in nanoseconds at which this node first noticed that. Used only by the thread that calls
-   * {@link #sendDueMessages}.
-   */
-  private Map<Conflict, Long> unreportedSinceNsByConflict = Map.of();
-
-  /**
-   * Caches, for each conflict, whether its volumes actually overlap, in which case nodes of older
-   * releases also detect it. Used only by the thread that calls {@link #sendDueMessages}.
-   */
-  private final Map<Conflict, Boolean> volumesOverlapByConflict =
-      BoundedMap.evictingLeastRecentlyUsed(CACHED_CONFLICTS_MAX);
 
   /**
    * How often a CONFLICT message about each pair of notice versions has been refused. Guarded by
@@ -106,7 +76,6 @@ final class ConflictMessageSender {
     this.context = context;
     this.threads = threads;
     this.conflictTracker = conflictTracker;
-    this.privateStore = privateStore;
     arrangements = new Arrangements(context, privateStore, conflictTracker, List::of);
     endSender = new ArrangementEndSender(context, conflictTracker, arrangements);
     nextBurstNs = threads.nanoTime();
@@ -167,8 +136,8 @@ final class ConflictMessageSender {
   }
 
   /**
-   * Sends the ends of broken arrangements and every CONFLICT that is due, and returns whether
-   * another one will be due shortly.
+   * Sends the ends of broken arrangements and every CONFLICT that is due, and returns whether the
+   * latter have been put off until the next burst.
    */
   boolean sendDueMessages() {
     endSender.sendDueEndings();
@@ -176,11 +145,9 @@ final class ConflictMessageSender {
     if (terms.isEmpty() || !context.read(state -> canSendConflictMessage(state, terms.get()))) {
       return false;
     }
-    long now = threads.nanoTime();
-    if (now - nextBurstNs < 0) {
+    if (threads.nanoTime() - nextBurstNs < 0) {
       return true;
     }
-    Map<Conflict, Long> unreported = new HashMap<>();
     for (PairState pairState : conflictTracker.allPairStates()) {
       if (pairState.hasEnded()
           || !(pairState.assessment() instanceof ConflictAssessment.Exact(Conflict conflict))
@@ -191,19 +158,9 @@ final class ConflictMessageSender {
       }
       if (!pairState.mustOwnNoticeMove() || hasAnsweredUnable(pairState)) {
         sendConflictMessage(pairState, conflict, terms.get());
-      } else if (!hasSentConflictMessage(pairState, pairState.otherParty())
-          && !volumesOverlapByConflict.computeIfAbsent(
-              conflict, _ -> volumesOverlap(pairState, terms.get()))) {
-        long since = unreportedSinceNsByConflict.getOrDefault(conflict, now);
-        if (now - since >= EARLIER_PARTY_GRACE_PERIOD.toNanos()) {
-          sendConflictMessage(pairState, conflict, terms.get());
-        } else {
-          unreported.put(conflict, since);
-        }
       }
     }
-    unreportedSinceNsByConflict = unreported;
-    return !unreported.isEmpty();
+    return false;
   }
 
   private boolean hasSentConflictMessage(PairState pairState, String party) {
@@ -224,30 +181,6 @@ final class ConflictMessageSender {
   /** Returns whether a party's final answer to a message is UNABLE. */
   private static boolean isAnsweredUnable(Delivery delivery) {
     return delivery.finalAnswer().filter(answer -> answer.word() == Word.UNABLE).isPresent();
-  }
-
-  /**
-   * Returns whether the volumes of the two notices overlap, which is how older releases detect a
-   * conflict. Returns false if the volumes cannot be read, so that this node sends a CONFLICT
-   * message in case of doubt.
-   */
-  private boolean volumesOverlap(PairState pairState, Terms terms) {
-    long marginFt = terms.separation().datumMarginFt();
-    try {
-      Collection<ExactVolume> otherVolumes =
-          privateStore.exchanges().disclosedVolumes(pairState.other()).values();
-      return privateStore
-          .exchanges()
-          .declared()
-          .find(pairState.own())
-          .orElse(DeclaredVolumes.NONE)
-          .stream()
-          .map(ExactVolume::volume)
-          .anyMatch(
-              own -> otherVolumes.stream().anyMatch(each -> own.overlaps(each.volume(), marginFt)));
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   private boolean wasConflictMessageRefusedTooOften(PairState pairState) {

@@ -11,8 +11,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.TermsRequest;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
-import hotline.api.view.MessageKind;
-import hotline.api.view.MessagingViews;
 import hotline.line.terms.SeparationTerms;
 import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
@@ -193,30 +191,5 @@ class MinimaTest {
       line.unreachableTargets.clear();
       awaitConflictOnBothNodes(line, "EXACT");
     }
-  }
-
-  /**
-   * North behaves like a node of an older release: it answers requests for its exact volumes, but
-   * does not detect the conflict itself.
-   */
-  @Test
-  void laterPartyReportsConflictMissedByEarlierParty() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      line.unreachableTargets.put(SOUTH + " DETAILS", true);
-      declareAndAwaitOnBothNodes(line, line.north(), blockNotice(BLOCK_CENTRE, "FL100", "FL200"));
-      declareAndAwaitOnBothNodes(line, line.south(), blockNotice(BLOCK_CENTRE, "FL200", "FL240"));
-      line.waitUntil(
-          () -> !conflictMessageSenders(line.north()).isEmpty(), "north receives a CONFLICT");
-      assertThat(conflictMessageSenders(line.north())).containsExactly(SOUTH);
-      assertThat(findOnlyOpenConflict(line.south(), "EXACT").orElseThrow().toMove())
-          .isEqualTo(SOUTH);
-    }
-  }
-
-  private static List<String> conflictMessageSenders(LineApi api) {
-    return api.messages().messages(100).stream()
-        .filter(each -> each.kind() == MessageKind.CONFLICT)
-        .map(MessagingViews.Message::from)
-        .toList();
   }
 }
