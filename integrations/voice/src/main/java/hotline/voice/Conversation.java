@@ -355,11 +355,6 @@ final class Conversation {
     return Optional.ofNullable(endReason);
   }
 
-  /** Returns whether any part of the other party's stream has arrived. */
-  synchronized boolean hasIncomingStream() {
-    return incomingStream.length() > 0;
-  }
-
   synchronized boolean isClosed() {
     return closed;
   }

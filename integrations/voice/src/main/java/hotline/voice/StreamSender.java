@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * while a request is in flight forms the next batch, so a fast link adds no delay and a slow link
  * is never overloaded.
  *
- * <p>While an outgoing call is ringing, the sender probes whether the other node supports calls. A
+ * <p>While an outgoing call is ringing, the sender probes whether the other node can be reached. A
  * call that has ended may still have speech to send. That speech is sent whenever no newer call has
  * speech waiting.
  *
@@ -51,8 +51,8 @@ final class StreamSender {
   private final CallHost.Task task;
 
   /**
-   * The calls that may still have audio to send, or for which the other node's support for calls
-   * must still be probed, newest first.
+   * The calls that may still have audio to send, or for which the other node must still be probed,
+   * newest first.
    */
   private final Deque<ActiveCall> activeCalls = new ConcurrentLinkedDeque<>();
 
@@ -111,9 +111,8 @@ final class StreamSender {
   }
 
   /**
-   * Tests whether the other node supports calls, by posting an empty batch. A node that supports
-   * calls responds with 422, and an older node with 404. Any other status, such as that of a busy
-   * node, is inconclusive.
+   * Tests whether audio would reach the other node, by posting an empty batch. The node responds
+   * with 422. Any other status but 404, such as that of a busy node, is inconclusive.
    */
   private void probeIfDue(TrackedCall call) {
     if (call.equals(probedCall) && nextProbeNs - host.nanoTime() > 0) {
@@ -122,8 +121,8 @@ final class StreamSender {
     try {
       call.setProbeResult(
           switch (host.post(party, new byte[0]).status()) {
-            case STATUS_INVALID -> TrackedCall.ProbeResult.SUPPORTED;
-            case STATUS_NOT_FOUND -> TrackedCall.ProbeResult.OLDER_NODE;
+            case STATUS_INVALID -> TrackedCall.ProbeResult.REACHED;
+            case STATUS_NOT_FOUND -> TrackedCall.ProbeResult.UNREACHABLE;
             default -> TrackedCall.ProbeResult.PENDING;
           });
     } catch (IOException e) {
@@ -167,14 +166,7 @@ final class StreamSender {
       return true;
     }
     switch (response.status()) {
-      case STATUS_NOT_FOUND -> {
-        active.call().setProbeResult(TrackedCall.ProbeResult.OLDER_NODE);
-        conversation.abort(
-            active.call().otherNodeLacksCallSupport()
-                ? EndReason.OLDER_NODE
-                : EndReason.CONNECTION_LOST);
-      }
-      case STATUS_GONE -> conversation.abort(EndReason.CONNECTION_LOST);
+      case STATUS_NOT_FOUND, STATUS_GONE -> conversation.abort(EndReason.CONNECTION_LOST);
       case STATUS_INVALID -> conversation.abort(EndReason.INVALID_STREAM);
       default -> {}
     }

@@ -41,20 +41,13 @@ final class TrackedCall {
   /** The reason in the end message of a call that was not answered. */
   private static final String END_REASON_UNANSWERED = "unanswered";
 
-  /**
-   * The result of the request with which the caller tests whether the other node supports calls.
-   */
+  /** The result of the request with which the caller tests the path of the audio. */
   enum ProbeResult {
     /** No conclusive response has arrived yet. */
     PENDING,
-    /** The other node supports calls. */
-    SUPPORTED,
-    /**
-     * The other node has responded with the status 404, which means that it runs an older release
-     * that does not support calls.
-     */
-    OLDER_NODE,
-    /** The latest request did not reach the other node, or its response was lost. */
+    /** The other node is ready to receive audio. */
+    REACHED,
+    /** The latest request has failed. */
     UNREACHABLE
   }
 
@@ -105,7 +98,7 @@ final class TrackedCall {
         applyRemoteEnd(conversation, StreamContents.parseEndReason(end.get().reason()));
       }
     } else if (ringing && signals.answer().isPresent()) {
-      begins = signals.isAnswered() && probeResult != ProbeResult.OLDER_NODE;
+      begins = signals.isAnswered();
       if (begins) {
         ringing = false;
         conversation = new Conversation(host, id, otherParty, ringStartNs, onItemAppended);
@@ -228,17 +221,6 @@ final class TrackedCall {
     }
   }
 
-  /**
-   * Returns whether the other node runs an older release that does not support calls. Such a node
-   * is sent no end message. A node that has sent audio never counts as older. Otherwise, it could
-   * respond with the status 404 to prevent this party from sending its end message, which contains
-   * the seals that prove what was said.
-   */
-  synchronized boolean otherNodeLacksCallSupport() {
-    return probeResult == ProbeResult.OLDER_NODE
-        && (conversation == null || !conversation.hasIncomingStream());
-  }
-
   /** Enforces the time limits, and returns the end message if it should be sent now. */
   synchronized Optional<MessageMeaning.CallEnd> tick() {
     if (host.nanoTime() - ringStartNs > RING_TIMEOUT.toNanos()) {
@@ -253,11 +235,6 @@ final class TrackedCall {
         lastReportedNonRecordingParties = conversation.notRecordedBy();
         host.onCallChanged();
       }
-    }
-    // The end message is encoded as a WARNING, so a node that does not support calls would raise an
-    // alarm for it. Such a node is therefore sent no end message.
-    if (otherNodeLacksCallSupport() || localEndReason() == EndReason.OLDER_NODE) {
-      endMessagePending = false;
     }
     if (!endMessagePending || (conversation != null && !conversation.isEndMessageDue())) {
       return Optional.empty();
@@ -326,9 +303,7 @@ final class TrackedCall {
     if (stored != null) {
       return stored.endReason() == null ? EndReason.RESTARTED : stored.endReason();
     }
-    return signals.isAnswered() && probeResult == ProbeResult.OLDER_NODE
-        ? EndReason.OLDER_NODE
-        : null;
+    return null;
   }
 
   /**
@@ -421,9 +396,6 @@ final class TrackedCall {
   }
 
   private @Nullable Fallback telephoneFallbackReason(CallState state, @Nullable EndReason reason) {
-    if (otherNodeLacksCallSupport() || reason == EndReason.OLDER_NODE) {
-      return Fallback.OLDER_NODE;
-    }
     return switch (state) {
       case RINGING -> probeResult == ProbeResult.UNREACHABLE ? Fallback.UNREACHABLE : null;
       case CONNECTED ->

@@ -207,12 +207,6 @@ final class TestLine {
     Optional<Sentence> storageWarning = Optional.empty();
     UnaryOperator<byte[]> tamperWithBatch = UnaryOperator.identity();
 
-    /**
-     * Whether this node behaves like release 0.2.0, which treats a ring message as an ordinary
-     * WARNING, and responds to {@code POST /peer/v1/packetSource} with the status 404.
-     */
-    boolean lacksCallSupport;
-
     /** The status with which this node refuses every batch, or 0 if it handles them. */
     int forcedStatus;
 
@@ -256,9 +250,7 @@ final class TestLine {
 
     private void accept(Statement statement) {
       urgentStatements.add(statement);
-      if (!lacksCallSupport) {
-        switchboard.onStatement(statement, () -> false);
-      }
+      switchboard.onStatement(statement, () -> false);
     }
 
     private void runDueWork() {
@@ -323,9 +315,8 @@ final class TestLine {
       largestBatchBytes = Math.max(largestBatchBytes, batch.length);
       // The 400 bytes represent the HTTP headers of the request and the response.
       nowNs += roundTrip.toNanos() + (batch.length + 400) * 8_000_000_000L / bitsPerSecond;
-      if (otherNode().lacksCallSupport || otherNode().forcedStatus != 0) {
-        return new Response(
-            otherNode().lacksCallSupport ? 404 : otherNode().forcedStatus, new byte[0]);
+      if (otherNode().forcedStatus != 0) {
+        return new Response(otherNode().forcedStatus, new byte[0]);
       }
       Response response = otherNode().switchboard.receive(tamperWithBatch.apply(batch));
       if (losesResponses) {

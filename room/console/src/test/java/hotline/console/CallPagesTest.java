@@ -81,14 +81,14 @@ class CallPagesTest {
   }
 
   @Test
-  void writtenAnswerFromAnOlderNodeIsShownOnTheCardAndThePage() {
+  void writtenAnswerIsShownOnTheCardAndThePage() {
     var ring = Samples.message(77, "WARNING", "north", Samples.NOW, 4, null);
     for (String text : List.of("First answer.", "Second answer.", "Use extension <12>.")) {
       var answer = new MessagingViews.PartyAnswer("south", AnswerWord.UNABLE, text, Samples.NOW);
       ring = SampleMessages.withAnswer(ring, answer);
     }
     line.addMessage(ring);
-    calls.set(true, CallState.DECLINED, Fallback.OLDER_NODE);
+    calls.set(true, CallState.DECLINED, Fallback.NO_ANSWER);
     assertThat(card())
         .contains("UNABLE", "Second answer.", "Use extension &lt;12&gt;.")
         .doesNotContain("First answer.");

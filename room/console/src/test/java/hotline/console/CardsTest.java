@@ -7,7 +7,6 @@ import hotline.api.query.TodoItem;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.CallViews.CallState;
-import hotline.api.view.CallViews.Fallback;
 import hotline.api.view.ConflictName;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessageKind;
@@ -128,16 +127,6 @@ class CardsTest {
     line.addMessage(Samples.message(7, "STOP", "north", Samples.NOW, 1, null));
 
     assertThat(card("STOP-north")).contains(TELEPHONE_BUTTON).doesNotContain(RING);
-  }
-
-  @Test
-  void callDoesNotRingAnOlderNodeUntilItHasMadeACall() {
-    line.addMessage(Samples.message(7, "STOP", "north", Samples.NOW, 4, null));
-    line.calls.set(true, CallState.UNANSWERED, Fallback.OLDER_NODE);
-    assertThat(card("STOP-north")).contains(TELEPHONE_BUTTON).doesNotContain(RING);
-
-    line.calls.set(false, CallState.ENDED, null);
-    assertThat(card("STOP-north")).contains(RING);
   }
 
   @Test

@@ -58,9 +58,8 @@ public final class StreamContents {
   }
 
   /**
-   * Parses the name of an end reason. An unknown name, such as one from a later release, is treated
-   * as a hang-up. {@link EndReason#OLDER_NODE}, which means that a node does not support calls, is
-   * also treated as a hang-up, because a node that sends an end reason does support them.
+   * Parses the name of an end reason. An unknown name is treated as a hang-up, and so is {@link
+   * EndReason#OLDER_NODE}, which occurs only in stored calls.
    */
   public static EndReason parseEndReason(String word) {
     return Arrays.stream(EndReason.values())

@@ -96,7 +96,7 @@ public final class CallViews {
     CONNECTION_LOST,
     /** The link cannot carry speech as fast as it is spoken. */
     SLOW_LINK,
-    /** The called party's node runs an older release that does not support voice calls. */
+    /** The called party's node did not support voice calls. Only stored calls have this reason. */
     OLDER_NODE,
     /** A stream had an invalid signature or content. */
     INVALID_STREAM,
@@ -113,10 +113,6 @@ public final class CallViews {
 
   /** Why the officers should use the telephone instead of a call. */
   public enum Fallback {
-    /**
-     * The other node does not support voice calls. Its officers see the ring message as a WARNING.
-     */
-    OLDER_NODE,
     SLOW_LINK,
     /** The other node cannot be reached directly. */
     UNREACHABLE,

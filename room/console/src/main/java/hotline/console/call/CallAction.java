@@ -20,11 +20,8 @@ public record CallAction(PageContext page, String party) {
 
   /** Returns why a ring would not arrive, or null if no reason is known. */
   public @Nullable Html obstacle() {
-    if (LineWarnings.unreachableSince(page, party).isPresent()) {
-      return page.text("call.obstacle.unreachable", Format.party(party));
-    }
-    return page.screenState().lacksCallSupport(party)
-        ? page.text("call.obstacle.older-node", Format.party(party))
+    return LineWarnings.unreachableSince(page, party).isPresent()
+        ? page.text("call.obstacle.unreachable", Format.party(party))
         : null;
   }
 

@@ -112,7 +112,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
   private Html describeEnding() {
     Instant start = Objects.requireNonNullElse(call.answered(), call.rang());
     Duration length = Duration.between(start, Objects.requireNonNullElse(call.ended(), start));
-    // An answer can arrive after the ringing has ended, as it often does from an older node.
+    // An answer can arrive after the ringing has ended.
     String duration = Format.duration(length.isNegative() ? Duration.ZERO : length);
     Html lasted = page.text("call.progress.lasted", Format.isolateValue(duration));
     EndReason reason = call.endReason();
@@ -123,7 +123,7 @@ public record CallDescription(PageContext page, VoiceCall call) {
 
   /**
    * Returns the called party's answers that {@link #progress} does not convey: STANDBY, and those
-   * with a text. The officers of an older node see the ring as a WARNING, and answer it as one.
+   * with a text. A program can answer the ring like any other message.
    */
   public List<MessagingViews.PartyAnswer> writtenAnswers() {
     if (!call.own() || state() == CallState.CONNECTED) {

@@ -1,9 +1,7 @@
 package hotline.console.page;
 
-import hotline.api.view.CallViews;
 import hotline.api.view.MessagingViews.Message;
 import java.nio.charset.StandardCharsets;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +11,8 @@ import java.util.UUID;
 
 /**
  * What all screens of a party share, beyond the node's state: the conflicts that each recently
- * rendered card has counted, the latest answers and the aircraft that they concern, the alerts that
- * other parties have warned of, and the parties whose nodes have proved too old for calls.
+ * rendered card has counted, the latest answers and the aircraft that they concern, and the alerts
+ * that other parties have warned of.
  *
  * <p>This class is thread-safe.
  */
@@ -29,7 +27,6 @@ public final class ScreenState {
   public record WarnedEncounter(String party, String alert) {}
 
   private final SequencedMap<String, WarnedEncounter> warnedByMessage = new LinkedHashMap<>();
-  private final Set<String> partiesWithoutCalls = new HashSet<>();
   private final SequencedMap<String, List<String>> batches = new LinkedHashMap<>();
   private final SequencedMap<String, Message> answeredById = new LinkedHashMap<>();
   private final SequencedMap<String, AskedAircraft> askedByText = new LinkedHashMap<>();
@@ -38,15 +35,6 @@ public final class ScreenState {
   public synchronized void observe(Message message) {
     if (message.own() && !message.answers().isEmpty()) {
       put(answeredById, message.id(), message, MESSAGES_MAX);
-    }
-  }
-
-  /** Remembers what a call reveals about the other party's support for calls. */
-  public synchronized void observe(CallViews.VoiceCall call) {
-    if (call.fallback() == CallViews.Fallback.OLDER_NODE) {
-      partiesWithoutCalls.add(call.otherParty());
-    } else if (!call.own() || call.state() == CallViews.CallState.CONNECTED) {
-      partiesWithoutCalls.remove(call.otherParty());
     }
   }
 
@@ -80,11 +68,6 @@ public final class ScreenState {
     if (map.size() > sizeMax) {
       map.pollFirstEntry();
     }
-  }
-
-  /** Returns whether the latest evidence is that the party's node does not support calls. */
-  public synchronized boolean lacksCallSupport(String party) {
-    return partiesWithoutCalls.contains(party);
   }
 
   /** Remembers the keys of items that are displayed as one, and returns a key for that item. */

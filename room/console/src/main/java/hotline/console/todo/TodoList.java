@@ -9,7 +9,6 @@ import hotline.api.alarm.WarningKind;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
-import hotline.api.view.CallViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessagingViews;
@@ -74,9 +73,7 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
   static TodoList of(PageContext page, List<TodoItem> items) {
     page.cache().adoptConflictNames(conflictsOf(items));
     for (TodoItem item : items) {
-      if (item.subject() instanceof CallViews.VoiceCall call) {
-        page.screenState().observe(call);
-      } else if (item.subject() instanceof MessagingViews.Message message) {
+      if (item.subject() instanceof MessagingViews.Message message) {
         page.screenState().observe(message);
       }
     }
