@@ -140,10 +140,7 @@ final class SetupQuestions {
     return settings;
   }
 
-  /**
-   * Asks whether new flights are exact or broad by default. The answer "exact" adds no setting,
-   * because release 0.7.0 would refuse to start with one.
-   */
+  /** Asks whether new flights are exact or broad by default. */
   private void askForDisclosure() throws IOException {
     String choice =
         dialog.ask(
@@ -155,9 +152,7 @@ final class SetupQuestions {
               }
               return answer;
             });
-    if (choice.equals("broad") || settings.values().has("disclosure")) {
-      settings = settings.withSetting("disclosure", choice);
-    }
+    settings = settings.withSetting("disclosure", choice);
   }
 
   private String earlierPageInterface() {

@@ -21,7 +21,7 @@ abstract class WaitingItemCommands extends IncidentAndCaseCommands {
       footer = "hotline incident waiting --data south")
   int waiting(@Mixin NodeOptions node) {
     return node.queryAndPrint(
-        line -> line.casework().waitingItems(false), WaitingItemCommands::printItems);
+        line -> line.casework().waitingItems(), WaitingItemCommands::printItems);
   }
 
   @Command(
@@ -33,7 +33,7 @@ abstract class WaitingItemCommands extends IncidentAndCaseCommands {
     return node.submit(line ->
         new WaitingItemRequest.MarkSeen(
             IdLookup.find(
-                    line.casework().waitingItems(true),
+                    line.casework().waitingItems(),
                     item -> Map.entry(item.id(), item.id()),
                     id,
                     "waiting item")

@@ -56,13 +56,11 @@ public final class SafetyNet {
   /**
    * What must survive a restart, besides the dangers and the strips.
    *
-   * @param checked always empty; release 0.6.0 cannot read a stored value without it
    * @param foreign the {@linkplain ForeignAircraft#marks marks} of strangers; null if release 0.6.0
    *     stored the value
    */
-  public record Carried(
-      List<DoubtEvidence> doubts, List<Object> checked, @Nullable Map<String, String> foreign) {
-    public static final Carried NOTHING = new Carried(List.of(), List.of(), Map.of());
+  public record Carried(List<DoubtEvidence> doubts, @Nullable Map<String, String> foreign) {
+    public static final Carried NOTHING = new Carried(List.of(), Map.of());
   }
 
   private final Tracks tracks = new Tracks();
@@ -263,7 +261,6 @@ public final class SafetyNet {
             tracks.evidenceAgainst(addresses, picture.clockOffsetUs()).stream()
                 .limit(CARRIED_DOUBTS_MAX)
                 .toList(),
-            List.of(),
             foreign.marks());
   }
 

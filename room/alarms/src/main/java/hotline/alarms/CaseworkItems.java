@@ -18,7 +18,7 @@ final class CaseworkItems {
   private CaseworkItems() {}
 
   static List<TodoItem> of(RuleContext context) {
-    return context.api().casework().waitingItems(true).stream()
+    return context.api().casework().waitingItems().stream()
         .filter(item -> !item.seen())
         .map(CaseworkItems::toItem)
         .toList();

@@ -196,18 +196,12 @@ class ConsoleTest {
             "rescue",
             "label",
             "REGA <7>",
-            "outline",
-            "here\nthere",
-            "radius",
-            "5 NM",
-            "floor",
-            "FL1OO",
-            "ceiling",
-            "FL120",
-            "start",
-            "+20min",
-            "end",
-            "+40min");
+            "where",
+            "5 NM around here\nthere",
+            "levels",
+            "FL1OO – FL120",
+            "when",
+            "+20min – +40min");
     String page = bodyOf(response);
     assertThat(response.status()).isEqualTo(422);
     assertThat(page)
@@ -236,18 +230,12 @@ class ConsoleTest {
         "patrol",
         "label",
         "",
-        "outline",
+        "where",
         " N 47 E 8 \n\nN 48 E 8",
-        "radius",
-        "",
-        "floor",
-        "FL100",
-        "ceiling",
-        "FL120",
-        "start",
-        "a",
-        "end",
-        "b",
+        "levels",
+        "FL100 – FL120",
+        "when",
+        "a – b",
         "answers",
         "");
     assertThat(lastCall())

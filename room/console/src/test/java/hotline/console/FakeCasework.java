@@ -35,7 +35,7 @@ public final class FakeCasework implements CaseworkApi {
   }
 
   @Override
-  public List<WaitingItem> waitingItems(boolean all) {
+  public List<WaitingItem> waitingItems() {
     return List.copyOf(waitingItems);
   }
 

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 /**
  * Builds and recognises the messages that propose and end an {@link Arrangement}
  * (spec/arrangements.md). They are ordinary messages with a fixed wording, so an officer can read
- * and answer them on a node of any release.
+ * and answer them as they are.
  *
  * <p>A message is a proposal only if formatting what was parsed reproduces it exactly. Anything
  * else is an ordinary question, so nothing that an officer has added is hidden.
@@ -37,6 +37,11 @@ public final class ArrangementText {
 
   private static final String PROPOSAL_PREFIX = "ARRANGEMENT: ";
   private static final String END_PREFIX = "ARRANGEMENT ENDED: ";
+
+  /** The sentence with which release 0.10.0 ended a proposal. Records contain it. */
+  private static final String FORMER_SUFFIX =
+      " Hotline 0.9.0 and earlier will still show the conflict as unresolved.";
+
   private static final long NAUTICAL_MILE_MM = 1_852_000;
 
   private static final Pattern PROPOSAL_PATTERN =
@@ -60,6 +65,11 @@ public final class ArrangementText {
   /** Returns the QUERY that proposes an arrangement to a party. */
   public static MessageBody.Message proposal(
       Arrangement arrangement, String party, long replyByUs) {
+    return proposal(arrangement, party, replyByUs, "");
+  }
+
+  private static MessageBody.Message proposal(
+      Arrangement arrangement, String party, long replyByUs, String suffix) {
     Region region = arrangement.region();
     String text =
         PROPOSAL_PREFIX
@@ -74,8 +84,8 @@ public final class ArrangementText {
                     UtcText.toInstant(region.period().startUs()),
                     UtcText.toInstant(region.period().endUs()),
                     formatMethod(arrangement))
-            + " AFFIRM agrees, and NEGATIVE declines. Hotline 0.9.0 and earlier will still show the"
-            + " conflict as unresolved.";
+            + " AFFIRM agrees, and NEGATIVE declines."
+            + suffix;
     return new MessageBody.Message(
         Kind.QUERY,
         List.of(new Address(party, Optional.empty())),
@@ -111,7 +121,7 @@ public final class ArrangementText {
   /**
    * Returns the message that ends an arrangement.
    *
-   * @param kind a WARNING, which sounds on every release and passes a suspension, or a TEXT
+   * @param kind a WARNING, which sounds and passes a suspension, or a TEXT
    */
   public static MessageBody.Message end(
       Kind kind, StatementId proposal, EndReason reason, String party, List<NoticeRef> flights) {
@@ -190,7 +200,9 @@ public final class ArrangementText {
       // With two equal references, the text would not say which flight does what.
       boolean isAmbiguous =
           Reference.ofNotice(proposer.entity()).equals(Reference.ofNotice(addressee.entity()));
-      return !isAmbiguous && proposal(arrangement, party, message.replyByUs().get()).equals(message)
+      String suffix = text.endsWith(FORMER_SUFFIX) ? FORMER_SUFFIX : "";
+      return !isAmbiguous
+              && proposal(arrangement, party, message.replyByUs().get(), suffix).equals(message)
           ? Optional.of(new MessageMeaning.ArrangementProposal(arrangement, party))
           : Optional.empty();
     } catch (IllegalArgumentException | DateTimeException _) {

@@ -59,7 +59,7 @@ public final class FinalChapter implements Chapter {
   }
 
   private static void markWaitingItemsAsSeen(DemoParty side) {
-    for (CaseworkApi.WaitingItem item : side.client().casework().waitingItems(true)) {
+    for (CaseworkApi.WaitingItem item : side.client().casework().waitingItems()) {
       var _ = side.client().submit(new WaitingItemRequest.MarkSeen(item.id()));
     }
   }
@@ -111,7 +111,7 @@ public final class FinalChapter implements Chapter {
             ConflictsChapter.openConflicts(side).stream()
                 .map(each -> "conflict " + each.reference()),
             openMessages(side).map(each -> each.kind() + " from " + each.from()),
-            node.casework().waitingItems(true).stream()
+            node.casework().waitingItems().stream()
                 .filter(each -> !each.seen())
                 .map(each -> "unseen " + each.kind()))
         .flatMap(items -> items)

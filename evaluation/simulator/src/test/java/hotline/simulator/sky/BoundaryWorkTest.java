@@ -207,7 +207,7 @@ class BoundaryWorkTest {
             new BoundaryRequest.OpenFromEvent("crossing:1", draft.version(), choice.entity()));
       }
       sky.playUntil(165);
-      assertThat(sky.south().casework().waitingItems(true)).hasSize(1);
+      assertThat(sky.south().casework().waitingItems()).hasSize(1);
       var incident =
           sky.south()
               .incidents()

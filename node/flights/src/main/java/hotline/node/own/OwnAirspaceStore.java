@@ -3,7 +3,6 @@ package hotline.node.own;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
-import hotline.flight.MovedVolumes;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -11,29 +10,23 @@ import hotline.node.base.BoundedMap;
 import hotline.node.details.DeclaredVolumeStore;
 import hotline.node.details.VolumeTable;
 import hotline.node.store.NodeDatabase;
-import hotline.planner.Displacement;
 import hotline.text.BadInput;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Stores the airspace of each version of this party's flights, with the request that created it.
  *
- * <p>Releases up to 0.7.0 know only {@code own_notice} and {@code own_volume}, and would declare
- * whatever they find there. For a broad flight, those tables therefore hold the blocks, and a
- * request that declares the blocks. That request also says that the flight is broad, so the flight
- * stays so even if its route is lost.
+ * <p>For a broad flight, {@code own_notice} and {@code own_volume} hold the blocks, and a request
+ * that declares the blocks. That request also says that the flight is broad, so the flight stays so
+ * even if its route is lost.
  *
  * <p>This class is not thread-safe. The lock of {@link PrivateStore} covers both the database
  * access and the cache, so that a read cannot put stale volumes over a newer write.
@@ -71,9 +64,6 @@ final class OwnAirspaceStore {
 
   private static final String OF_VERSION = " WHERE entity = ? AND version = ?";
   private static final int CACHED_NOTICES_MAX = 10_000;
-
-  /** The number of consecutive versions of an older release through which a route is recovered. */
-  private static final int RECOVERED_VERSIONS_MAX = 32;
 
   private final NodeDatabase database;
   private final SortieStore sorties;
@@ -154,8 +144,7 @@ final class OwnAirspaceStore {
       // An older release may have replaced the blocks with exact volumes.
       airspace =
           wasLastDeclaredBroadly(notice) && GridBlocks.areBlocks(declared)
-              ? FlightAirspace.ofBlocks(
-                  declared, readRoute(notice, declared, RECOVERED_VERSIONS_MAX))
+              ? FlightAirspace.ofBlocks(declared, readRoute(notice, declared))
               : FlightAirspace.exact(declared);
       airspace =
           sorties
@@ -220,28 +209,25 @@ final class OwnAirspaceStore {
    * Returns the whole route, or nothing, because a part of it or a damaged one would hide dangers.
    * A route that release 0.8.0 stored has no checksum, and can only be compared with its blocks.
    */
-  private List<ExactVolume> readRoute(NoticeRef notice, List<ExactVolume> blocks, int versionsLeft)
+  private List<ExactVolume> readRoute(NoticeRef notice, List<ExactVolume> blocks)
       throws IOException {
-    StoredRequest request =
+    int volumeCount =
         database
             .readFirst(
-                "SELECT typed, coalesce(volumes, -1) FROM " + REQUESTS_SQL + OF_VERSION,
-                row -> new StoredRequest(row.getString(1), row.getInt(2)),
+                "SELECT coalesce(volumes, 0) FROM " + REQUESTS_SQL + OF_VERSION,
+                row -> row.getInt(1),
                 notice.entity().bytes(),
                 notice.version())
-            .orElse(null);
-    if (request == null) {
+            .orElse(0);
+    if (volumeCount == 0) {
       return List.of();
-    }
-    if (request.routeVolumes() < 0) {
-      return versionsLeft == 0 ? List.of() : recoverRoute(notice, request, blocks, versionsLeft);
     }
     VolumeTable.Stored route = routes.read(notice);
     boolean isSound =
         switch (route.integrity()) {
           case INTACT -> true;
           case UNCHECKED ->
-              route.byItem().size() == request.routeVolumes() && contain(blocks, route.volumes());
+              route.byItem().size() == volumeCount && contain(blocks, route.volumes());
           case DAMAGED -> false;
         };
     if (!isSound) {
@@ -251,54 +237,11 @@ final class OwnAirspaceStore {
     return route.volumes();
   }
 
-  /** The request of a version, and the number of volumes of its route, or -1 if it has none. */
-  private record StoredRequest(String json, int routeVolumes) {}
-
   private static boolean contain(List<ExactVolume> blocks, List<ExactVolume> route) {
     try {
       return FlightAirspace.broad(blocks, route).isBroad();
     } catch (BadInput _) {
       return false;
-    }
-  }
-
-  /**
-   * Recovers the route of a version that a release up to 0.7.0 has declared by moving or restating
-   * the blocks. The previous route is moved as the request says, provided that the same move turns
-   * the previous blocks into these. Further blocks protect a change of level in flight, and join
-   * the route as they are.
-   */
-  private List<ExactVolume> recoverRoute(
-      NoticeRef notice, StoredRequest request, List<ExactVolume> blocks, int versionsLeft)
-      throws IOException {
-    Displacement move = readMoveOfOlderRelease(request.json()).orElse(null);
-    if (move == null || notice.version() == 1) {
-      return List.of();
-    }
-    var previous = new NoticeRef(notice.entity(), notice.version() - 1);
-    List<ExactVolume> earlier = declaredVolumes.findUnverified(previous);
-    List<ExactVolume> moved = MovedVolumes.of(earlier, move).orElse(List.of());
-    if (moved.isEmpty() || Collections.indexOfSubList(blocks, moved) != 0) {
-      return List.of();
-    }
-    List<ExactVolume> further = blocks.subList(moved.size(), blocks.size());
-    return MovedVolumes.of(readRoute(previous, earlier, versionsLeft - 1), move)
-        .filter(route -> !route.isEmpty() && (further.isEmpty() || !move.equals(Displacement.NONE)))
-        .map(route -> Stream.concat(route.stream(), further.stream()).toList())
-        .orElse(List.of());
-  }
-
-  private static Optional<Displacement> readMoveOfOlderRelease(String request) {
-    try {
-      JsonNode members = JsonMapper.shared().readTree(request);
-      return members.has("broad")
-          ? Optional.empty()
-          : Optional.of(
-              new Displacement(
-                  members.path("verticalFeet").asLong(0),
-                  members.path("seconds").asLong(0) * 1_000_000));
-    } catch (JacksonException _) {
-      return Optional.empty();
     }
   }
 

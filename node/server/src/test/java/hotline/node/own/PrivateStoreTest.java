@@ -28,7 +28,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -152,28 +151,10 @@ class PrivateStoreTest {
   }
 
   @Test
-  void routeFollowsTheMovesOfAnOlderRelease() throws IOException {
-    store.saveOwnNotice(FIRST, null, REQUEST, BROAD);
-    var up = new Displacement(1_000, 0);
-    var later = new Displacement(0, 300_000_000);
-    declareAsOlderRelease(
-        SECOND, "{\"verticalFeet\":1000,\"seconds\":null}", moved(BROAD.declared(), up));
-    List<ExactVolume> blocks = new ArrayList<>(moved(BROAD.declared(), up.plus(later)));
-    blocks.add(BROAD.declared().getFirst());
-    declareAsOlderRelease(version(0, 3), "{\"verticalFeet\":0,\"seconds\":300}", blocks);
-
-    assertThat(store.ownAirspace(SECOND).flown().volumes()).isEqualTo(moved(ROUTE, up));
-    assertThat(store.ownAirspace(version(0, 3)).flown().volumes())
-        .containsExactlyElementsOf(
-            Stream.concat(moved(ROUTE, up.plus(later)).stream(), Stream.of(blocks.getLast()))
-                .toList());
-  }
-
-  @Test
-  void routeIsNotGuessedForBlocksThatWereEnteredInAnOlderRelease() throws IOException {
+  void routeIsLostForBlocksThatAnOlderReleaseHasMoved() throws IOException {
     store.saveOwnNotice(FIRST, null, REQUEST, BROAD);
     declareAsOlderRelease(
-        SECOND, "{\"volumes\":[]}", moved(BROAD.declared(), new Displacement(1_000, 0)));
+        SECOND, "{\"verticalFeet\":1000}", moved(BROAD.declared(), new Displacement(1_000, 0)));
     assertThat(store.ownAirspace(SECOND).hasLostRoute()).isTrue();
   }
 

@@ -17,15 +17,11 @@ public interface CaseworkApi {
   /**
    * Returns what awaits this party's signature, vote or answer, and the unseen outcomes of its own
    * proposals. The items are grouped by kind, with the newest of each kind first.
-   *
-   * @param all false selects only first answers and accepted offers, as release 0.6.0 did
    */
   @Query(
       value = "/waiting-items",
-      summary =
-          "Breach claims, incidents, cases, terms and accepted offers that wait for this party")
-  List<WaitingItem> waitingItems(
-      @QueryParameter("Also later steps, and the outcomes of own proposals") boolean all);
+      summary = "What waits for this party, and the unseen outcomes of its own proposals")
+  List<WaitingItem> waitingItems();
 
   /** Returns the reference of the incident that this party has opened from a traffic alert. */
   @Query(

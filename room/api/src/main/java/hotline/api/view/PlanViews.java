@@ -41,6 +41,8 @@ public final class PlanViews {
   public enum RemainingReason {
     /** No move within the allowed limits of level and time separates the two flights. */
     LIMITS,
+    /** Every move that separates the two flights leads into another party's levels. */
+    ALLOCATED,
     /** Resolving the conflict would require changing a level or time that an officer has locked. */
     LOCKED,
     /**

@@ -17,7 +17,7 @@ public record WaitingCounts(List<WaitingItem> items) {
     return new WaitingCounts(
         page.isReplay()
             ? List.of()
-            : IfRecordOpen.queryOrEmptyList(() -> page.api().casework().waitingItems(true)));
+            : IfRecordOpen.queryOrEmptyList(() -> page.api().casework().waitingItems()));
   }
 
   /**

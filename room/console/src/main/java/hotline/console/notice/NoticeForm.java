@@ -65,22 +65,9 @@ public final class NoticeForm {
   /** The fields as they are read, completed from the flight that is amended or repeated. */
   private final Pages.Request form;
 
-  /**
-   * Wraps a submitted form. The separate fields of a {@link NoticeRequest.Volume}, which pages of
-   * older releases send, are also accepted.
-   */
   public NoticeForm(LineApi api, Pages.Request submitted) {
-    Map<String, List<String>> fields =
-        toFormFields(
-            new NoticeRequest.Volume(
-                TypedText.nonBlankLines(submitted.formField("outline")),
-                TypedText.nullIfBlank(submitted.formField("radius")),
-                submitted.formField("floor"),
-                submitted.formField("ceiling"),
-                submitted.formField("start"),
-                submitted.formField("end"),
-                null));
-    fields.putAll(submitted.form());
+    Map<String, List<String>> fields = new HashMap<>(submitted.form());
+    List.of("where", "levels", "when").forEach(name -> fields.putIfAbsent(name, List.of("")));
     SortieRows rows = new SortieRows(submitted.form());
     if (rows.isPresent()) {
       fields.put("where", List.of(rows.text()));
@@ -92,15 +79,6 @@ public final class NoticeForm {
       fields.putAll(base.completeFields(typedForm));
     }
     this.form = submitted.forPage(submitted.path(), fields, null);
-  }
-
-  private static Map<String, List<String>> toFormFields(NoticeRequest.Volume volume) {
-    String around = volume.radius() == null ? "" : volume.radius() + " around ";
-    Map<String, List<String>> fields = new HashMap<>();
-    fields.put("where", List.of(around + String.join("\n", volume.outline())));
-    fields.put("levels", List.of(new TypedRange(volume.floor(), volume.ceiling()).format()));
-    fields.put("when", List.of(new TypedRange(volume.start(), volume.end()).format()));
-    return fields;
   }
 
   /** Renders the form for a new flight, or the one that amends {@code amended}. */
@@ -239,7 +217,7 @@ public final class NoticeForm {
         .build();
   }
 
-  /** Returns the choice. A page of an older release has none, and must not make a flight exact. */
+  /** Returns the choice. A form without one must not make a broad flight exact. */
   private @Nullable Boolean readBroad() {
     return switch (form.formField("disclosure")) {
       case BroadText.BROAD -> true;

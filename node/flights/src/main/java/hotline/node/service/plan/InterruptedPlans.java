@@ -1,6 +1,8 @@
 package hotline.node.service.plan;
 
 import hotline.api.view.PlanViews.OwnConflict;
+import hotline.flight.Sortie;
+import hotline.flight.StayMove;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Kind;
@@ -126,12 +128,19 @@ final class InterruptedPlans {
     try {
       Displacement before = store.moveRestrictions().totalDisplacement(move.flight());
       return store
-          .moveRestrictions()
-          .totalDisplacement(notice.versionRef())
-          .equals(before.plus(move.by()));
+              .moveRestrictions()
+              .totalDisplacement(notice.versionRef())
+              .equals(before.plus(move.by()))
+          && (move.stay() == null || hasStayMoved(move.stay(), notice));
     } catch (IOException e) {
       throw MovableFlight.diskFailureException(e);
     }
+  }
+
+  private boolean hasStayMoved(StayMove stay, Notice notice) throws IOException {
+    Sortie sortie = store.ownAirspace(notice.versionRef()).flown().sortie();
+    return sortie != null
+        && sortie.legs().stream().anyMatch(leg -> leg.isStay() && leg.place().equals(stay.to()));
   }
 
   /**

@@ -21,8 +21,8 @@ final class PlanText {
 
   static RemainingReason toRemainingReason(Obstacle obstacle, MovableFlight flight) {
     return switch (obstacle) {
-      // Released clients refuse a reason that they do not know, so only the explanation differs.
-      case LIMITS, ALLOCATED -> RemainingReason.LIMITS;
+      case LIMITS -> RemainingReason.LIMITS;
+      case ALLOCATED -> RemainingReason.ALLOCATED;
       // The planner also reports LOCKED for an activated flight, whose time cannot change. If the
       // officer has set no lock, that must be the cause.
       case LOCKED ->

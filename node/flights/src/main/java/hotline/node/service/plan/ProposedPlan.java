@@ -61,16 +61,7 @@ record ProposedPlan(
       List<ConflictPair> resolves,
       List<NoticeRef> requires,
       PlannedMove view,
-      @Nullable StayMove stay) {
-    Move(
-        NoticeRef flight,
-        Displacement by,
-        List<ConflictPair> resolves,
-        List<NoticeRef> requires,
-        PlannedMove view) {
-      this(flight, by, resolves, requires, view, null);
-    }
-  }
+      @Nullable StayMove stay) {}
 
   /** A conflict that the plan does not resolve. */
   record UnresolvedConflict(ConflictPair pair, RemainingConflict view) {}
@@ -118,7 +109,7 @@ record ProposedPlan(
                     conflictReference(flight, other),
                     reason,
                     each.reason() == Obstacle.ALLOCATED
-                        ? Sentence.of("plan.allocated")
+                        ? Sentence.of("plan.why.allocated")
                         : node.traffic().arranged().hasArrangement(each.flight().entity())
                             ? Sentence.of("plan.arranged")
                             : PlanText.explain(reason, flight, survey)));

@@ -1,6 +1,7 @@
 package hotline.node.service.plan;
 
 import hotline.api.view.PlanViews.PlannedMove;
+import hotline.flight.StayMove;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.node.base.Micros;
@@ -10,13 +11,11 @@ import hotline.planner.Displacement;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * The stored form of the moves that an officer has chosen from a plan. Those of stays are left out,
- * because release 0.9.0 would apply only their changes of level and time.
- */
+/** The stored form of the moves that an officer has chosen from a plan. */
 record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> moves) {
   /** A version of a notice. */
   record SavedRef(String entity, long version) {
@@ -38,7 +37,8 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
       Displacement by,
       List<SavedConflict> resolves,
       List<SavedRef> requires,
-      PlannedMove view) {
+      PlannedMove view,
+      @Nullable StayMove stay) {
     static SavedMove of(Move move) {
       return new SavedMove(
           SavedRef.of(move.flight()),
@@ -47,7 +47,8 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
               .map(each -> new SavedConflict(SavedRef.of(each.other()), each.otherParty()))
               .toList(),
           move.requires().stream().map(SavedRef::of).toList(),
-          move.view());
+          move.view(),
+          move.stay());
     }
 
     Move toMove() {
@@ -58,7 +59,8 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
               .map(each -> new ConflictPair(flight.toRef(), each.other().toRef(), each.party()))
               .toList(),
           requires.stream().map(SavedRef::toRef).toList(),
-          view);
+          view,
+          stay);
     }
   }
 
@@ -69,10 +71,7 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
                 run.id,
                 Micros.fromInstant(run.startedAt),
                 run.useDoubledLimits,
-                chosenMoves.stream()
-                    .filter(each -> each.stay() == null)
-                    .map(SavedMove::of)
-                    .toList()));
+                chosenMoves.stream().map(SavedMove::of).toList()));
   }
 
   /** Returns the plan that a text describes, or empty if it is unreadable. */

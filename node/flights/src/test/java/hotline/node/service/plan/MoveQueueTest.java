@@ -52,7 +52,7 @@ class MoveQueueTest {
 
   private static Move move(int number, int... required) {
     List<NoticeRef> requires = IntStream.of(required).mapToObj(MoveQueueTest::flight).toList();
-    return new Move(flight(number), Displacement.NONE, List.of(), requires, VIEW);
+    return new Move(flight(number), Displacement.NONE, List.of(), requires, VIEW, null);
   }
 
   private static List<Move> signAll(MoveQueue queue) {

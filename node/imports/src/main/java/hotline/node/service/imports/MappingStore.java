@@ -5,10 +5,13 @@ import hotline.api.view.SpreadsheetViews;
 import hotline.node.keys.OwnerOnlyJsonFile;
 import hotline.text.BadInput;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
@@ -21,22 +24,7 @@ final class MappingStore {
   /** The settings that apply to one file only, and are not stored. */
   private static final Set<String> SINGLE_USE_SETTINGS = Set.of("sheet", "ground", "date-default");
 
-  /** The settings that release 0.3.0 would refuse, and that therefore have their own file. */
-  private static final Set<String> LATER_SETTINGS =
-      Set.of(
-          SpreadsheetViews.IGNORE_SETTING,
-          "encoding",
-          "points",
-          "duration",
-          "from-latitude",
-          "from-longitude",
-          "to-latitude",
-          "to-longitude");
-
-  /**
-   * The suffix of the key under which the choice of exact or broad is stored. It has its own key,
-   * because releases up to 0.7.0 would refuse a mapping that contains it.
-   */
+  /** The suffix of the key under which releases up to 0.10.0 stored the choice of broad. */
   private static final String DISCLOSURE_KEY_SUFFIX = " disclosure";
 
   /**
@@ -45,12 +33,14 @@ final class MappingStore {
    */
   record StoredMappings(Map<String, Map<String, String>> mappings) {}
 
-  private final OwnerOnlyJsonFile<StoredMappings> mainFile;
-  private final OwnerOnlyJsonFile<StoredMappings> laterFile;
+  private final OwnerOnlyJsonFile<StoredMappings> file;
+
+  /** The file in which releases up to 0.10.0 stored some settings. The next write absorbs it. */
+  private final Path formerPath;
 
   MappingStore(Path dataFolder) {
-    mainFile = open(dataFolder.resolve("import-mappings.json"));
-    laterFile = open(dataFolder.resolve("import-columns.json"));
+    file = open(dataFolder.resolve("import-mappings.json"));
+    formerPath = dataFolder.resolve("import-columns.json");
   }
 
   private static OwnerOnlyJsonFile<StoredMappings> open(Path path) {
@@ -59,67 +49,53 @@ final class MappingStore {
   }
 
   Map<String, String> read(String key) {
-    try {
-      Map<String, String> settings = new HashMap<>(readAll(mainFile).getOrDefault(key, Map.of()));
-      settings.putAll(readAll(laterFile).getOrDefault(key, Map.of()));
-      settings.putAll(readAll(mainFile).getOrDefault(key + DISCLOSURE_KEY_SUFFIX, Map.of()));
-      return settings;
-    } catch (IOException e) {
-      throw new BadInput("import.store-failed", e.getMessage());
-    }
+    return new HashMap<>(readAll().getOrDefault(key, Map.of()));
   }
 
   /** Returns whether broad is the choice in any saved mapping. */
   boolean hasBroadMapping() {
-    try {
-      return readAll(mainFile).entrySet().stream()
-          .anyMatch(
-              each -> each.getKey().endsWith(DISCLOSURE_KEY_SUFFIX) && !each.getValue().isEmpty());
-    } catch (IOException e) {
-      throw new BadInput("import.store-failed", e.getMessage());
-    }
+    return readAll().values().stream()
+        .anyMatch(each -> each.containsKey(ImportApi.DISCLOSURE_SETTING_NAME));
   }
 
   void write(String key, Map<String, String> settings) {
-    Map<String, String> main = new HashMap<>(settings);
-    main.keySet().removeAll(SINGLE_USE_SETTINGS);
-    main.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
-    main.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
+    Map<String, String> stored = new HashMap<>(settings);
+    stored.keySet().removeAll(SINGLE_USE_SETTINGS);
+    stored.keySet().removeAll(SpreadsheetViews.SOURCE_SETTING_NAMES);
+    stored.keySet().removeAll(SpreadsheetViews.TIMETABLE_SETTING_NAMES);
     // The choice of exact is not stored, because it would override the party's default next time.
-    boolean isBroad = Boolean.TRUE.equals(ImportApi.ImportQuery.isBroad(settings));
-    main.remove(ImportApi.DISCLOSURE_SETTING_NAME);
-    Map<String, String> later = new HashMap<>(main);
-    later.keySet().retainAll(LATER_SETTINGS);
-    main.keySet().removeAll(LATER_SETTINGS);
+    stored.remove(ImportApi.DISCLOSURE_SETTING_NAME);
+    if (Boolean.TRUE.equals(ImportApi.ImportQuery.isBroad(settings))) {
+      stored.put(ImportApi.DISCLOSURE_SETTING_NAME, "broad");
+    }
+    SequencedMap<String, Map<String, String>> mappings = readAll();
+    mappings.putLast(key, stored);
+    while (mappings.size() > MAPPINGS_MAX) {
+      mappings.pollFirstEntry();
+    }
     try {
-      put(mainFile, key, main);
-      if (isBroad || readAll(mainFile).containsKey(key + DISCLOSURE_KEY_SUFFIX)) {
-        put(
-            mainFile,
-            key + DISCLOSURE_KEY_SUFFIX,
-            isBroad ? Map.of(ImportApi.DISCLOSURE_SETTING_NAME, "broad") : Map.of());
-      }
-      if (!later.isEmpty() || readAll(laterFile).containsKey(key)) {
-        put(laterFile, key, later);
-      }
+      file.write(new StoredMappings(mappings));
+      Files.deleteIfExists(formerPath);
     } catch (IOException e) {
       throw new BadInput("import.store-failed", e.getMessage());
     }
   }
 
-  private static Map<String, Map<String, String>> readAll(OwnerOnlyJsonFile<StoredMappings> file)
-      throws IOException {
-    return file.read().map(StoredMappings::mappings).orElse(Map.of());
-  }
-
-  private static void put(
-      OwnerOnlyJsonFile<StoredMappings> file, String key, Map<String, String> settings)
-      throws IOException {
-    var mappings = new LinkedHashMap<>(readAll(file));
-    mappings.putLast(key, settings);
-    if (mappings.size() > MAPPINGS_MAX) {
-      mappings.pollFirstEntry();
+  private SequencedMap<String, Map<String, String>> readAll() {
+    SequencedMap<String, Map<String, String>> all = new LinkedHashMap<>();
+    try {
+      for (var source : List.of(open(formerPath), file)) {
+        source
+            .read()
+            .map(StoredMappings::mappings)
+            .orElse(Map.of())
+            .forEach((key, settings) ->
+                all.computeIfAbsent(key.replace(DISCLOSURE_KEY_SUFFIX, ""), _ -> new HashMap<>())
+                    .putAll(settings));
+      }
+    } catch (IOException e) {
+      throw new BadInput("import.store-failed", e.getMessage());
     }
-    file.write(new StoredMappings(mappings));
+    return all;
   }
 }

@@ -2,6 +2,8 @@ package hotline.node.service.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,6 +37,27 @@ class BroadImportMemoryTest {
     memory().remember(SHEET, false);
     assertThat(startsBroad(SHEET)).isFalse();
     assertThat(startsBroad(AIRSPACE_FILE)).isFalse();
+  }
+
+  @Test
+  void settingsThatAnEarlierReleaseStoredInThreePlacesSurviveTheNextWrite() throws IOException {
+    Files.writeString(
+        folder.resolve("import-mappings.json"),
+        """
+        {"mappings": {"a": {"height-unit": "ft"}, "a disclosure": {"disclosure": "broad"}}}\
+        """);
+    Files.writeString(
+        folder.resolve("import-columns.json"),
+        """
+        {"mappings": {"a": {"ignore": "Crew"}}}\
+        """);
+    var store = new MappingStore(folder);
+    store.write("b", Map.of());
+    assertThat(store.read("a"))
+        .isEqualTo(Map.of("height-unit", "ft", "ignore", "Crew", "disclosure", "broad"));
+
+    store.write("a", Map.of("disclosure", "exact"));
+    assertThat(store.read("a")).isEmpty();
   }
 
   @Test

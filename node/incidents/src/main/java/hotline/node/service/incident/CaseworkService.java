@@ -100,13 +100,8 @@ public final class CaseworkService implements CaseworkApi {
   }
 
   @Override
-  public List<WaitingItem> waitingItems(boolean all) {
-    return waitingItems.list().stream()
-        .filter(each ->
-            all
-                || each.step() == CaseworkApi.WaitingStep.ANSWER
-                || each.kind() == CaseworkApi.WaitingKind.OFFER_ACCEPTED)
-        .toList();
+  public List<WaitingItem> waitingItems() {
+    return waitingItems.list();
   }
 
   public EventIncidents eventIncidents() {

@@ -50,7 +50,7 @@ class AwaitedAnswersTest {
   @BeforeEach
   void markAllAsSeen() {
     for (LineApi party : List.of(north, south)) {
-      party.casework().waitingItems(true).stream()
+      party.casework().waitingItems().stream()
           .filter(each -> !each.seen())
           .forEach(
               each -> assertSucceeded(party.submit(new WaitingItemRequest.MarkSeen(each.id()))));
@@ -65,7 +65,7 @@ class AwaitedAnswersTest {
   }
 
   private static List<WaitingStep> unseen(LineApi party) {
-    return party.casework().waitingItems(true).stream()
+    return party.casework().waitingItems().stream()
         .filter(each -> !each.seen())
         .map(WaitingItem::step)
         .toList();

@@ -259,13 +259,12 @@ class CaseworkTest {
       String offer = submitForId(line.south(), new StatusRequest.Offer(null, "Both.", 600));
       line.waitUntil(() -> !north.restorationOffers().offers().isEmpty(), "North has the offer");
       submitForId(north, new StatusRequest.Decide(offer, StatusRequest.Verb.ACCEPT, null));
-      line.waitUntil(
-          () -> line.south().casework().waitingItems(true).size() == 5, "five items wait");
-      assertThat(line.south().casework().waitingItems(true))
+      line.waitUntil(() -> line.south().casework().waitingItems().size() == 5, "five items wait");
+      assertThat(line.south().casework().waitingItems())
           .allMatch(item -> item.party().equals(NORTH) && !item.seen())
           .extracting(WaitingItem::kind)
           .containsExactly(WaitingKind.values());
-      assertThat(north.casework().waitingItems(true)).isEmpty();
+      assertThat(north.casework().waitingItems()).isEmpty();
 
       assertSucceeded(line.south().submit(new WaitingItemRequest.MarkSeen(breach)));
       assertSucceeded(line.south().submit(new WaitingItemRequest.MarkSeen(offer)));
@@ -273,14 +272,14 @@ class CaseworkTest {
       line.stop(SOUTH);
       line.start(SOUTH);
       LineApi south = line.south();
-      List<WaitingItem> items = south.casework().waitingItems(true);
+      List<WaitingItem> items = south.casework().waitingItems();
       assertThat(items).extracting(WaitingItem::seen).containsExactly(true, false, false, false);
 
       submitForId(south, new BreachRequest.Answer(breach, BreachWord.NO_COMMENT, null, null));
       submitForId(south, new IncidentRequest.Account(incident, "Not close."));
       submitForId(south, new CaseRequest.Position(file, 1, "Wider.", "envoy"));
       submitForId(south, new TermsRequest.Decide(items.getLast().id(), TermsRequest.Verb.SIGN, ""));
-      line.waitUntil(() -> south.casework().waitingItems(true).isEmpty(), "nothing waits");
+      line.waitUntil(() -> south.casework().waitingItems().isEmpty(), "nothing waits");
     }
   }
 
@@ -329,7 +328,7 @@ class CaseworkTest {
   private static void awaitSteps(TwoNodes line, LineApi party, WaitingStep... steps) {
     line.waitUntil(
         () ->
-            party.casework().waitingItems(true).stream()
+            party.casework().waitingItems().stream()
                 .map(WaitingItem::step)
                 .toList()
                 .equals(List.of(steps)),
@@ -346,7 +345,7 @@ class CaseworkTest {
         line.north()
             .submit(
                 new WaitingItemRequest.MarkSeen(
-                    line.north().casework().waitingItems(true).getFirst().id())));
+                    line.north().casework().waitingItems().getFirst().id())));
     awaitSteps(line, line.north());
   }
 
@@ -411,9 +410,7 @@ class CaseworkTest {
         submitForId(
             south,
             new TermsRequest.Decide(
-                south.casework().waitingItems(true).getFirst().id(),
-                verb,
-                signs ? "" : "Too slow."));
+                south.casework().waitingItems().getFirst().id(), verb, signs ? "" : "Too slow."));
         seeOutcome(line, signs ? WaitingStep.AGREED : WaitingStep.VETOED);
       }
     }

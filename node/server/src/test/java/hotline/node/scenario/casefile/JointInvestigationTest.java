@@ -379,7 +379,7 @@ class JointInvestigationTest {
   }
 
   private static List<WaitingStep> steps(LineApi api) {
-    return api.casework().waitingItems(true).stream().map(each -> each.step()).toList();
+    return api.casework().waitingItems().stream().map(each -> each.step()).toList();
   }
 
   @Test

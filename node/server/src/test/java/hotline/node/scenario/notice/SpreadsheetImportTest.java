@@ -198,12 +198,6 @@ class SpreadsheetImportTest {
       assertFlightsEnteredByHandImportUnchanged(line);
     }
     assertNoFileContains(folder, "PASSENGER");
-    // Release 0.3.0 would refuse a mapping that contains this setting.
-    try (Stream<Path> files = Files.walk(folder)) {
-      Path mappings =
-          files.filter(each -> each.endsWith("import-mappings.json")).findFirst().orElseThrow();
-      assertThat(Files.readString(mappings)).contains("height-unit").doesNotContain("ignore");
-    }
   }
 
   private void assertFlightsEnteredByHandImportUnchanged(TwoNodes line) {

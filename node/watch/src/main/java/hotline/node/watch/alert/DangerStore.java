@@ -179,7 +179,7 @@ final class DangerStore implements Closeable {
                     each.lastTrusted(),
                     each.lastTrustedUs()))
             .toList();
-    return new SafetyNet.Carried(doubts, stored.checked(), stored.foreign());
+    return new SafetyNet.Carried(doubts, stored.foreign());
   }
 
   private <T> List<T> read(String sql, Class<T> type) throws IOException {
