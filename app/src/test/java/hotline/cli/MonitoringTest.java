@@ -5,18 +5,13 @@ import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.SimpleFileServer;
-import hotline.api.RefusalCodes;
-import hotline.api.RefusedException;
 import hotline.api.query.LineApi;
 import hotline.cli.command.ExitCode;
 import hotline.cli.health.CheckRunner;
-import hotline.cli.health.HealthFinding;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -197,30 +192,13 @@ class MonitoringTest {
 
   @Test
   @LongTest
-  void checkHasOneVersionsRowAndPassesANodeThatHasNoRulesQuery() throws IOException {
+  void checkHasOneVersionsRow() throws IOException {
     line.startNode(line.southData);
     LineApi api = line.startNode(line.northData).api();
     assertThat(CheckRunner.run(line.northData, queries -> queries.accept(api)))
         .filteredOn(each -> each.check().equals("versions"))
         .singleElement()
         .satisfies(each -> assertThat(each.detail()).contains("on Java", "of the rules"));
-
-    // The client throws this refusal when a node of release 0.1.0 answers with status 404.
-    InvocationHandler withoutRules =
-        (_, method, arguments) -> {
-          if (method.getName().equals("rulesVersion")) {
-            throw new RefusedException(RefusalCodes.NOT_FOUND, "The node has no resource rules.");
-          }
-          return method.invoke(api, arguments);
-        };
-    LineApi oldest =
-        (LineApi)
-            Proxy.newProxyInstance(
-                LineApi.class.getClassLoader(), new Class<?>[] {LineApi.class}, withoutRules);
-    assertThat(CheckRunner.run(line.northData, queries -> queries.accept(oldest)))
-        .filteredOn(each -> each.check().equals("node") || each.check().equals("versions"))
-        .extracting(HealthFinding::result)
-        .containsExactly(HealthFinding.Result.FINE, HealthFinding.Result.FINE);
   }
 
   private List<String> failedCheckNames() {

@@ -8,7 +8,6 @@ import static hotline.cli.TwoPartyLine.hasElementWithField;
 import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.view.FlightViews;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import java.io.IOException;
@@ -18,14 +17,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Tests the planner's commands and HTTP operations against two real nodes. */
 @GateTest
@@ -108,12 +105,6 @@ class PlanCommandsTest {
   @Test
   void resultOfFindShiftCanBePostedUnchanged() throws Exception {
     String flight = declareConflictingFlights("POSTED", "46.3 N 9.5 E", "FL310", "FL320");
-    // The command line also has to read the conflicts of a node of an earlier release.
-    ObjectNode released = (ObjectNode) runForJson(line.southData, "conflict list").get(0);
-    released.remove(List.of("counterMessageId", "unresolvable"));
-    assertThat(JsonMapper.shared().treeToValue(released, FlightViews.Conflict.class).unresolvable())
-        .isFalse();
-
     String found = postToSouth("notices/" + flight + "/find-shift", "").body();
     String shift = JsonMapper.shared().readTree(found).get("shift").toString();
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import hotline.cli.command.ExitCode;
-import hotline.node.store.DataLock;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
 import java.io.IOException;
@@ -81,33 +80,6 @@ class TokenTest {
     other.stop(0);
     assertThat(result.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(received).containsExactly("/line/v1/identitynull");
-  }
-
-  /** A node of release 0.1.0 answers the challenge with 401, which any server can imitate. */
-  @Test
-  void serverThatAnswers401GetsTheTokenOnlyWhileANodeRunsOnItsFolderAtThatAddress()
-      throws IOException {
-    List<String> received = new CopyOnWriteArrayList<>();
-    HttpServer server = startServer(401, "{\"code\":\"token\"}", received);
-    String address = "http://127.0.0.1:" + server.getAddress().getPort();
-    String secret = "secret".repeat(8);
-    Files.writeString(temp.resolve("api.token"), secret);
-    Files.writeString(temp.resolve("api.url"), address);
-    DataLock.acquire(temp).close();
-    try {
-      assertThat(Cli.run("stop --data", temp).err()).contains("is not the node of this token");
-      try (DataLock _ = DataLock.acquire(temp)) {
-        Files.writeString(temp.resolve("api.url"), "http://127.0.0.1:1");
-        Cli.run("stop --data", temp, "--node", address);
-        assertThat(received).containsExactly("/line/v1/identitynull", "/line/v1/identitynull");
-
-        Files.writeString(temp.resolve("api.url"), address);
-        Cli.run("stop --data", temp);
-        assertThat(received).last().isEqualTo("/line/v1/messages[Bearer " + secret + "]");
-      }
-    } finally {
-      server.stop(0);
-    }
   }
 
   @GateTest

@@ -1,6 +1,7 @@
 package hotline.cli.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import hotline.api.BuildInfo;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.Content;
@@ -28,7 +29,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -43,9 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ApiConnection implements AutoCloseable {
   static final JsonMapper JSON = JsonMapper.shared();
 
-  /**
-   * Omits null members, because a node of an older release rejects members that it does not know.
-   */
+  /** Omits null members, so that more flights fit into the limit of a request. */
   private static final JsonMapper REQUEST_MAPPER =
       JsonMapper.builder()
           .changeDefaultPropertyInclusion(
@@ -62,8 +61,7 @@ final class ApiConnection implements AutoCloseable {
   private final URI nodeUri;
   private final Optional<String> token;
   private final HttpClient http;
-  private final ResponseJson responses;
-  private final BooleanSupplier isAddressTrusted;
+  private final Consumer<Optional<String>> releaseListener;
 
   /** Whether the node has proved that it knows the token. The token is not sent until it has. */
   private volatile boolean isNodeVerified;
@@ -72,10 +70,8 @@ final class ApiConnection implements AutoCloseable {
       URI nodeUri,
       Optional<String> token,
       Optional<SSLContext> tls,
-      BooleanSupplier isAddressTrusted,
-      ResponseJson responses) {
-    this.responses = responses;
-    this.isAddressTrusted = isAddressTrusted;
+      Consumer<Optional<String>> releaseListener) {
+    this.releaseListener = releaseListener;
     this.nodeUri = nodeUri;
     this.token = token;
     HttpClient.Builder client =
@@ -217,10 +213,10 @@ final class ApiConnection implements AutoCloseable {
 
   Object parseJson(byte[] body, Type type) {
     try {
-      return responses.parse(body, type);
+      return JSON.readValue(body, JSON.constructType(type));
     } catch (JacksonException e) {
       throw new RefusedException(
-          RefusalCodes.NOT_A_NODE, "The server at " + nodeUri + " is not a node of this version.");
+          RefusalCodes.NOT_A_NODE, "The response of the server at " + nodeUri + " cannot be read.");
     }
   }
 
@@ -280,30 +276,18 @@ final class ApiConnection implements AutoCloseable {
         send(newUnauthenticatedRequest(TokenProof.requestPath(secret, challenge)).GET().build());
     String proof = new String(response.body(), StandardCharsets.US_ASCII).strip();
     if (proof.equals(TokenProof.expectedProof(secret, challenge))) {
+      releaseListener.accept(
+          response.headers().firstValue(TokenProof.RELEASE_HEADER).filter(BuildInfo::isVersion));
       return;
     }
     String remedy = "Start the node (hotline up), or give its address with --node URL.";
     if (ScopedToken.idOf(secret).isPresent()) {
       remedy = "Check the address, and that the token has not been revoked (hotline token list).";
-    } else if (looksLikeFirstRelease(response)) {
-      if (isAddressTrusted.getAsBoolean()) {
-        return;
-      }
-      remedy += " A node of release 0.1.0 needs --data DIR on its own machine, or TLS.";
     }
     throw new RefusedException(
         RefusalCodes.TOKEN,
         "The server at %s is not the node of this token, so nothing was sent to it. %s"
             .formatted(nodeUri, remedy));
-  }
-
-  /**
-   * Returns whether the response is that of a node of release 0.1.0, which cannot give a proof. Any
-   * server can imitate this response, so it is no evidence of the server's identity.
-   */
-  private static boolean looksLikeFirstRelease(HttpResponse<byte[]> response) {
-    return response.statusCode() == 401
-        && new String(response.body(), StandardCharsets.UTF_8).contains("\"code\":\"token\"");
   }
 
   private HttpResponse<byte[]> send(HttpRequest request) {

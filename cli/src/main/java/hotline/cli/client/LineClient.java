@@ -7,7 +7,7 @@ import hotline.api.request.NoticeRequest;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -21,32 +21,27 @@ public interface LineClient extends LineApi, AutoCloseable {
    * content of {@code DATA/api.token}.
    */
   static LineClient create(URI node, Optional<String> token) {
-    return create(node, token, Optional.empty(), () -> false, new ResponseJson());
+    return create(node, token, Optional.empty(), _ -> {});
   }
 
   /**
    * Creates a client that may connect over TLS, and trusts the certificates that {@code tls}
    * trusts.
    *
-   * @param isAddressTrusted tests whether the address is known by other means to be the node's. It
-   *     is consulted only for a node of release 0.1.0, which cannot prove that it has the token.
-   * @param responses parses the responses, and can later format them without loss
+   * @param releaseListener receives the release of the node, or empty if it announces none, once
+   *     the node has proved that it has the token
    */
   static LineClient create(
       URI node,
       Optional<String> token,
       Optional<SSLContext> tls,
-      BooleanSupplier isAddressTrusted,
-      ResponseJson responses) {
-    ApiConnection connection = new ApiConnection(node, token, tls, isAddressTrusted, responses);
+      Consumer<Optional<String>> releaseListener) {
+    ApiConnection connection = new ApiConnection(node, token, tls, releaseListener);
     return QueryClient.createProxy(
         LineClient.class, connection, Optional.empty(), new RequestClient(connection));
   }
 
-  /**
-   * Declares or amends up to 1,000 notices in one request, and returns one reply for each. The node
-   * must be newer than release 0.3.0.
-   */
+  /** Declares or amends up to 1,000 notices in one request, and returns one reply for each. */
   List<Reply> declareAll(List<NoticeRequest.Declare> flights);
 
   /** Returns a new one-time link to the node's web page. */

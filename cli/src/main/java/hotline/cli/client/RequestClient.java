@@ -1,5 +1,6 @@
 package hotline.cli.client;
 
+import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.auth.Visitor;
 import hotline.api.query.Past;
@@ -84,15 +85,32 @@ public final class RequestClient {
     String path = Operations.pathOf(request, ApiConnection::urlEncode).substring(1);
     path = query.isEmpty() ? path : path + "?" + String.join("&", query);
     return toReply(
+        request,
         bytes == null
             ? connection.post(path, members)
             : connection.postBytes(path, operation.media(), bytes));
   }
 
-  /** Converts a response to a reply. A refusal arrives as an RFC 9457 problem. */
-  private Reply toReply(HttpResponse<byte[]> response) {
+  /**
+   * Converts a response to a reply. A refusal arrives as an RFC 9457 problem. The status alone
+   * decides whether a STOP or DISTRESS has been sent, so that a node of any release can send one.
+   */
+  private Reply toReply(Request request, HttpResponse<byte[]> response) {
     if (response.statusCode() < 300) {
-      return connection.parseJson(response.body(), Reply.class);
+      try {
+        return connection.parseJson(response.body(), Reply.class);
+      } catch (RefusedException e) {
+        if (!isNewStopOrDistress(request)) {
+          throw e;
+        }
+        return new Reply(
+            true,
+            Reply.State.QUEUED,
+            "ok",
+            "The node has accepted the message, but its reply cannot be read. Check the delivery on the page, or telephone.",
+            null,
+            null);
+      }
     }
     ProblemBody problem = ApiConnection.parseProblem(response);
     return new Reply(

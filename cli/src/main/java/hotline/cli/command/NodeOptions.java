@@ -1,5 +1,6 @@
 package hotline.cli.command;
 
+import hotline.api.BuildInfo;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -7,7 +8,6 @@ import hotline.api.request.Request;
 import hotline.api.view.Content;
 import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
-import hotline.cli.client.ResponseJson;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
@@ -15,7 +15,6 @@ import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.base.TextFiles;
 import hotline.node.config.NodeConfig;
-import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
 import hotline.node.tls.ClientTls;
 import java.io.IOException;
@@ -38,6 +37,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The options that select the node with which a command communicates, and the format of its output.
@@ -51,7 +51,8 @@ public final class NodeOptions {
 
   private static final long FILE_BYTES_MAX = 1 << 20;
 
-  private final ResponseJson responses = new ResponseJson();
+  /** The release that the node runs, if it is not the release of this command. */
+  private @Nullable String otherRelease;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -90,19 +91,31 @@ public final class NodeOptions {
 
   /** Queries the node, prints the result and returns the exit code. */
   public <T> int queryAndPrint(Function<LineClient, T> action, BiConsumer<Output, T> print) {
-    try (LineClient line = openClient()) {
+    return withClient(line -> {
       T answer = action.apply(line);
       print(answer, print);
       return ExitCode.SUCCESS;
-    }
+    });
   }
 
-  /** Runs an action that uses the node and produces its own output, and returns its exit code. */
+  /**
+   * Runs an action that uses the node and produces its own output, and returns its exit code. If it
+   * fails on a node of another release, that is named as the likely cause.
+   */
   public int withClient(ClientAction action) {
+    int code = ExitCode.REFUSED;
     try (LineClient line = openClient()) {
-      return action.run(line);
+      code = action.run(line);
+      return code;
     } catch (IOException e) {
       throw new FileException(e);
+    } finally {
+      if (code != ExitCode.SUCCESS && otherRelease != null) {
+        new Output(command.commandLine().getErr(), false)
+            .printLine(
+                "The node runs %s, and this command is from Hotline %s. That may be why it has failed, so use the node's own release."
+                    .formatted(otherRelease, BuildInfo.CURRENT.version()));
+      }
     }
   }
 
@@ -145,10 +158,10 @@ public final class NodeOptions {
    * with {@code printDetails}.
    */
   public int submit(Function<LineClient, Request> request, BiConsumer<Output, Reply> printDetails) {
-    try (LineClient line = openClient()) {
+    return withClient(line -> {
       Reply reply = buildAndSubmit(line, request);
       if (jsonOutput) {
-        writer().println(responses.format(reply));
+        writer().println(formatJson(reply));
       } else if (reply.done()) {
         output().printLine(reply.sentence().toString());
         printDetails.accept(output(), reply);
@@ -156,7 +169,7 @@ public final class NodeOptions {
         return printRefusal(reply.code(), reply.sentence().toString());
       }
       return reply.done() ? ExitCode.SUCCESS : ExitCode.REFUSED;
-    }
+    });
   }
 
   private static Reply buildAndSubmit(LineClient line, Function<LineClient, Request> request) {
@@ -201,7 +214,7 @@ public final class NodeOptions {
    */
   public <T> void print(T answer, BiConsumer<Output, T> print) {
     if (jsonOutput) {
-      writer().println(responses.format(answer));
+      writer().println(formatJson(answer));
       writer().flush();
     } else {
       print.accept(output(), answer);
@@ -218,25 +231,17 @@ public final class NodeOptions {
 
   private LineClient openClient() {
     URI address = resolveNodeAddress();
-    return LineClient.create(
-        address, readToken(), apiTlsContext(address), () -> isKnownToBeTheNode(address), responses);
+    return LineClient.create(address, readToken(), apiTlsContext(address), this::onNodeRelease);
   }
 
-  /**
-   * Returns whether the server at an address is the token's node: either its certificate has been
-   * verified, or a node is running on the token's folder and has published that address.
-   */
-  private boolean isKnownToBeTheNode(URI address) {
-    if ("https".equals(address.getScheme())) {
-      return true;
+  private void onNodeRelease(Optional<String> release) {
+    if (!release.equals(Optional.of(BuildInfo.CURRENT.version()))) {
+      otherRelease = release.map(name -> "Hotline " + name).orElse("an earlier release");
     }
-    Path folder = tokenFile == null ? dataFolder() : tokenFile.toAbsolutePath().resolveSibling("");
-    Path addressFile = folder.resolve(ADDRESS_FILE);
-    return DataLock.isHeld(folder)
-        && Files.exists(addressFile)
-        && URI.create(readText(addressFile, "is the node of this folder running?"))
-            .resolve("/")
-            .equals(address.resolve("/"));
+  }
+
+  private static String formatJson(@Nullable Object value) {
+    return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(value);
   }
 
   /** Returns a context that trusts only the party's own node, if the address uses HTTPS. */

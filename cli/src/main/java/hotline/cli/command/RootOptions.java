@@ -6,7 +6,6 @@ import hotline.api.request.KeyRequest;
 import hotline.api.view.Views;
 import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
-import hotline.cli.client.UnknownConstants;
 import hotline.line.body.KeyBody;
 import hotline.line.party.Genesis;
 import hotline.node.keys.KeyFiles;
@@ -89,12 +88,6 @@ public final class RootOptions {
   public int signAndSubmit(NodeOptions node, Function<LineClient, KeyBody> body) {
     return node.submit(line -> {
       Views.Line lineView = line.line();
-      if (UnknownConstants.isUnknown(lineView.mode())) {
-        throw new RefusedException(
-            RefusalCodes.NOT_A_NODE,
-            "This release cannot sign for a line in the mode %s. Use the node's own release."
-                .formatted(lineView.mode()));
-      }
       Statement statement =
           signStatement(
               readRootKey(),

@@ -247,7 +247,7 @@ public final class CheckRunner {
     if (line.urgentProfile() != null) {
       findings.add(HealthFinding.passed("profile", line.urgentProfile().sentence().toString()));
     }
-    rules = NodeChecks.readRules(client);
+    rules = Optional.of(client.rulesVersion().rules());
   }
 
   private void checkStoppedNode(NodeConfig config) {

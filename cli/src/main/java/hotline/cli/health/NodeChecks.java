@@ -1,12 +1,8 @@
 package hotline.cli.health;
 
 import hotline.api.BuildInfo;
-import hotline.api.RefusalCodes;
-import hotline.api.RefusedException;
-import hotline.api.query.LineApi;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
-import hotline.cli.client.UnknownConstants;
 import hotline.line.base.RulesVersion;
 import java.util.Optional;
 
@@ -32,12 +28,6 @@ final class NodeChecks {
     String detail =
         "Entries: %d, confirmed: %d, own statements waiting: %d."
             .formatted(record.size(), record.confirmedSize(), line.outbox().waiting());
-    if (UnknownConstants.isUnknown(record.sequencer())) {
-      return HealthFinding.warn(
-          "record",
-          "The node reports the state " + record.sequencer() + ". " + detail,
-          "Run this check with the node's own release.");
-    }
     return switch (record.sequencer()) {
       case STOPPED, WAITING ->
           HealthFinding.fail(
@@ -56,20 +46,6 @@ final class NodeChecks {
               : HealthFinding.warn(
                   "record", detail, "If this persists, check that all parties' nodes are running.");
     };
-  }
-
-  /**
-   * Returns the versions of the rules, or empty for a node of release 0.1.0, which has no query.
-   */
-  static Optional<TermsViews.Rules> readRules(LineApi api) {
-    try {
-      return Optional.of(api.rulesVersion().rules());
-    } catch (RefusedException e) {
-      if (e.code().equals(RefusalCodes.NOT_FOUND)) {
-        return Optional.empty();
-      }
-      throw e;
-    }
   }
 
   /** Reports the versions of this program, of Java and, if they are known, of the rules. */

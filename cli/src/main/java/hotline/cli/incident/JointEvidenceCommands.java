@@ -2,7 +2,6 @@ package hotline.cli.incident;
 
 import hotline.api.request.IncidentRequest;
 import hotline.api.view.casefile.EvidenceViews.EvidenceTransfer;
-import hotline.cli.client.UnknownConstants;
 import hotline.cli.command.ItemIds;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.QuantityText;
@@ -113,12 +112,8 @@ abstract class JointEvidenceCommands extends WaitingItemCommands {
   }
 
   private static String describeObstacle(EvidenceTransfer transfer) {
-    var obstacle = transfer.obstacle();
-    if (obstacle != null && UnknownConstants.isUnknown(obstacle)) {
-      return QuantityText.toLowerCaseWords(obstacle);
-    }
     String receiver = transfer.incoming() ? "this node" : transfer.party();
-    return switch (obstacle) {
+    return switch (transfer.obstacle()) {
       case null -> "";
       case DISK -> receiver + " has too little disk space";
       case QUOTA -> receiver + " must first delete received files";

@@ -48,9 +48,7 @@ public final class PartyCommand {
       @Option(
               names = "--telephone",
               paramLabel = "NUMBER",
-              description =
-                  "The number that other parties see next to \"Call now\". Older releases reject a"
-                      + " file that contains it.")
+              description = "The number that other parties see next to \"Call now\".")
           Optional<String> telephone) {
     return node.runOnFolder(
         settings,

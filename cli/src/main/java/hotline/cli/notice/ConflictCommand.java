@@ -60,11 +60,7 @@ public final class ConflictCommand {
 
   /** Explains why conflicts are not exact yet, if the node is still at work. */
   private static void printRunningTasks(NodeOptions node, LineApi line) {
-    try {
-      line.progress().runningTasks().forEach(task -> node.printProgress(task.summary().toString()));
-    } catch (RefusedException _) {
-      // Releases up to 0.3.0 do not report their progress.
-    }
+    line.progress().runningTasks().forEach(task -> node.printProgress(task.summary().toString()));
   }
 
   @Command(

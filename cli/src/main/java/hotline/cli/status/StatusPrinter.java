@@ -4,7 +4,6 @@ import hotline.api.query.TodoApi;
 import hotline.api.query.UnrecordedStatementApi;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
-import hotline.cli.client.UnknownConstants;
 import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
@@ -94,9 +93,6 @@ final class StatusPrinter {
   }
 
   private static String formatState(UnrecordedStatementApi.Unrecorded statement) {
-    if (UnknownConstants.isUnknown(statement.state())) {
-      return QuantityText.toLowerCaseWords(statement.state());
-    }
     return switch (statement.state()) {
       case PENDING -> "not yet recorded";
       case OVERDUE -> "not yet recorded, overdue";

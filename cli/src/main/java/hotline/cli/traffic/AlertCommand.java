@@ -124,9 +124,6 @@ public final class AlertCommand {
   }
 
   private static void printCoordinatedAdvice(Output output, AlertViews.Detail detail) {
-    if (detail.coordinated() == null) {
-      return; // The node runs an older release.
-    }
     for (AlertViews.Coordinated each : detail.coordinated()) {
       AlertViews.Advice advice = each.advice();
       if (each.withdrawn() != null) {

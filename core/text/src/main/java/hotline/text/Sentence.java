@@ -70,11 +70,9 @@ public final class Sentence implements CharSequence {
   public static Sentence displayNameOf(String prefix, Object constant) {
     String name = constant instanceof Enum<?> known ? known.name() : constant.toString();
     String key = prefix + "." + name.toLowerCase(Locale.ROOT).replace('_', '-').replace(' ', '-');
-    // A client represents a later node's value by an enum instance that is not a declared constant.
-    boolean isDeclared =
-        constant instanceof Enum<?> value
-            && List.of(value.getDeclaringClass().getEnumConstants()).contains(value);
-    return isDeclared || Language.ENGLISH.canFormat(key, 0) ? of(key) : verbatim(name);
+    return constant instanceof Enum<?> || Language.ENGLISH.canFormat(key, 0)
+        ? of(key)
+        : verbatim(name);
   }
 
   /** Wraps text that is never translated, such as a name, a code or what a user typed. */

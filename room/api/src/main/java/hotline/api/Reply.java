@@ -2,7 +2,6 @@ package hotline.api;
 
 import hotline.text.Sentence;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,12 +27,8 @@ public record Reply(
     List<PartyDelivery> deliveries,
     boolean notKept) {
 
-  /**
-   * Replaces a null list of deliveries with an empty list, because nodes of earlier releases omit
-   * that field from their JSON.
-   */
   public Reply {
-    deliveries = List.copyOf(Objects.requireNonNullElse(deliveries, List.of()));
+    deliveries = List.copyOf(deliveries);
   }
 
   /**

@@ -1,5 +1,6 @@
 package hotline.node.web;
 
+import hotline.api.BuildInfo;
 import hotline.api.RefusalCodes;
 import hotline.api.auth.Visitor;
 import hotline.api.page.LayerSource;
@@ -283,7 +284,8 @@ public final class LineServer implements AutoCloseable {
       return WebResponse.of(200, "application/json", openApiDocument());
     }
     if (subPath.equals(List.of(TokenProof.ENDPOINT_PATH))) {
-      return WebResponse.text(200, scopedTokens.answerTokenChallenge(request));
+      return WebResponse.text(200, scopedTokens.answerTokenChallenge(request))
+          .withHeader(TokenProof.RELEASE_HEADER, BuildInfo.CURRENT.version());
     }
     Optional<ScopedToken> scopedToken = scopedTokens.authenticate(request);
     Visitor visitor =

@@ -7,7 +7,6 @@ import hotline.api.view.casefile.EvidenceViews.TrackReading;
 import hotline.api.view.casefile.EvidenceViews.WithheldFiles;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -173,14 +172,7 @@ public interface CaseworkApi {
       String subject,
       @Nullable Instant due,
       boolean seen,
-      WaitingStep step) {
-    /** Supplies the step, because nodes of release 0.6.0 omit it. */
-    public WaitingItem {
-      step =
-          Objects.requireNonNullElse(
-              step, kind == WaitingKind.OFFER_ACCEPTED ? WaitingStep.AGREED : WaitingStep.ANSWER);
-    }
-  }
+      WaitingStep step) {}
 
   /** One party's acknowledgement of a message. {@code officer} is empty if none was named. */
   record Acknowledgement(String party, String officer, Instant at) {}

@@ -46,7 +46,7 @@ public interface GuidanceApi {
    * @param words the instruction, such as "climb to FL320"
    * @param keepOut the id of the keep-out that the flight crosses; null after an amendment
    * @param planned whether the amendment is a move of a plan
-   * @param phrase the instruction as it can be read out; null from a node of release 0.5.0
+   * @param phrase the instruction as it can be read out
    */
   record PilotInstruction(
       String id,

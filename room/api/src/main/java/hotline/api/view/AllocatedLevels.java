@@ -2,7 +2,6 @@ package hotline.api.view;
 
 import hotline.text.Sentence;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * The flight levels that the terms give to the parties.
@@ -18,10 +17,6 @@ public record AllocatedLevels(
     List<String> hiddenZones,
     List<Sentence> problems,
     List<Sentence> cautions) {
-  /** Treats missing cautions as none, because nodes of earlier releases omit them. */
-  public AllocatedLevels {
-    cautions = Objects.requireNonNullElse(cautions, List.of());
-  }
 
   /** A region with its bands, the highest first. The levels between them are shared. */
   public record LevelRegion(Sentence title, List<AllocatedBand> bands) {}

@@ -190,22 +190,17 @@ public final class FlightViews {
       @Nullable String messageId,
       boolean toBeAnsweredHere,
       @Nullable String counterMessageId,
-      Boolean unresolvable,
+      boolean unresolvable,
       @Nullable SeparationMinima minima,
-      Boolean marginsOnly,
-      Boolean quiet,
+      boolean marginsOnly,
+      boolean quiet,
       @Nullable Arrangement arrangement,
       @Nullable Arrangement proposal,
       List<ConflictPeriod> meetings) {
-    /** Supplies the members that nodes of earlier releases omit. */
+    /** Treats the overlap as the only meeting if no meetings are known. */
     public Conflict {
       meetings =
-          meetings == null || meetings.isEmpty()
-              ? List.of(new ConflictPeriod(overlapStart, overlapEnd))
-              : meetings;
-      unresolvable = Boolean.TRUE.equals(unresolvable);
-      marginsOnly = Boolean.TRUE.equals(marginsOnly);
-      quiet = Boolean.TRUE.equals(quiet);
+          meetings.isEmpty() ? List.of(new ConflictPeriod(overlapStart, overlapEnd)) : meetings;
     }
 
     /** Returns the first meeting that has not ended, or else the last one. */

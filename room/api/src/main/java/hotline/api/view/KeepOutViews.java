@@ -3,7 +3,6 @@ package hotline.api.view;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Query results that describe keep-outs. See {@link Views} for the units. */
@@ -56,12 +55,7 @@ public final class KeepOutViews {
       @Nullable Instant end,
       @Nullable String replaces,
       Sentence words,
-      KeepOutLabel label) {
-    /** Supplies an empty label, because nodes of release 0.5.0 omit it. */
-    public KeepOutArea {
-      label = Objects.requireNonNullElse(label, KeepOutLabel.EMPTY);
-    }
-  }
+      KeepOutLabel label) {}
 
   /**
    * How a keep-out is presented to people. An alarm does not wait for a lookup, so its label can at

@@ -3,7 +3,6 @@ package hotline.api.view;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.text.Sentence;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +43,6 @@ public record NoticePreview(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Sentence terrain) {
   /** The key of the note in an import's review that known terrain is above a flight. */
   public static final String TERRAIN_IMPORT_KEY = "terrain.above.import";
-
-  /** Treats missing obstacles as none, because nodes of earlier releases omit them. */
-  public NoticePreview {
-    obstacles = Objects.requireNonNullElse(obstacles, List.of());
-  }
 
   /** Creates the preview of an exact flight that was given as volumes. */
   public NoticePreview(

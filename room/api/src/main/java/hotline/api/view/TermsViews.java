@@ -3,7 +3,6 @@ package hotline.api.view;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,12 +136,8 @@ public final class TermsViews {
       List<String> signers,
       @Nullable AllocatedLevels levels) {
 
-    /**
-     * Replaces a null list of signers with an empty list, because nodes of earlier releases omit
-     * that field from their JSON.
-     */
     public Terms {
-      signers = List.copyOf(Objects.requireNonNullElse(signers, List.of()));
+      signers = List.copyOf(signers);
     }
 
     /** Returns the zones that are places, without those that only state an allocation of levels. */

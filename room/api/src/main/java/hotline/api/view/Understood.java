@@ -6,7 +6,6 @@ import hotline.api.view.KeepOutViews.KeepOutArea;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,14 +46,10 @@ public record Understood(
     @Nullable String replacedBy,
     @Nullable String detailsOf,
     List<String> addressees) {
-  /**
-   * Replaces null lists with empty ones, because nodes of earlier releases omit these fields from
-   * their JSON.
-   */
   public Understood {
-    awaited = List.copyOf(Objects.requireNonNullElse(awaited, List.of()));
-    addressees = List.copyOf(Objects.requireNonNullElse(addressees, List.of()));
-    notes = List.copyOf(Objects.requireNonNullElse(notes, List.of()));
+    awaited = List.copyOf(awaited);
+    addressees = List.copyOf(addressees);
+    notes = List.copyOf(notes);
   }
 
   /** Creates the details of a message that is not a keep-out, and adds to no other message. */

@@ -230,7 +230,8 @@ class AllocatedLevelsTest {
     PlanViews.Plan plan = line.north().planner().plan().orElseThrow();
     assertThat(plan.moves()).noneMatch(each -> each.entity().equals(id));
     assertThat(plan.remaining())
-        .anyMatch(each -> each.ownEntity().equals(id) && each.why().key().equals("plan.why.allocated"));
+        .anyMatch(
+            each -> each.ownEntity().equals(id) && each.why().key().equals("plan.why.allocated"));
     assertThat(line.north().planner().findShift(id)).isEmpty();
 
     FlightMoves found = line.north().planner().findMoves(id);

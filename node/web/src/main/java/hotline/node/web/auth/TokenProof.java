@@ -19,6 +19,9 @@ public final class TokenProof {
    */
   public static final String ENDPOINT_PATH = "identity";
 
+  /** The header of the proof in which the node names its release. */
+  public static final String RELEASE_HEADER = "Hotline-Release";
+
   private static final String MAC_ALGORITHM = "HmacSHA256";
   private static final Pattern CHALLENGE_PATTERN = Pattern.compile("[0-9a-f]{32,64}");
 

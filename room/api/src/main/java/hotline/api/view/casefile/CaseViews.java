@@ -6,7 +6,6 @@ import hotline.api.view.Views;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -160,10 +159,6 @@ public final class CaseViews {
       @Nullable Instant next,
       boolean maySign,
       List<Decline> declines) {
-    /** Supplies an empty list of declines, because nodes up to release 0.7.0 omit it. */
-    public Motion {
-      declines = Objects.requireNonNullElse(declines, List.of());
-    }
 
     /** Returns the signatures that carry a dissent. */
     public List<Signature> dissents() {

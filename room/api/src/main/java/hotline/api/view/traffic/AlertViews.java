@@ -4,7 +4,6 @@ import hotline.api.view.traffic.TrafficViews.Track;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Detailed views of a traffic alert. */
@@ -46,12 +45,7 @@ public final class AlertViews {
       List<Event> life,
       List<Coordinated> coordinated,
       @Nullable SeparationMinima minima,
-      Boolean adviceOff) {
-    /** Supplies the value that a node of an earlier release omits. */
-    public Detail {
-      adviceOff = Objects.requireNonNullElse(adviceOff, false);
-    }
-  }
+      boolean adviceOff) {}
 
   /**
    * The advice for one aircraft that is safe whether or not the other aircraft follows its own.
@@ -72,15 +66,7 @@ public final class AlertViews {
       @Nullable Sentence withdrawn,
       @Nullable Sentence caution,
       @Nullable Sentence reason,
-      @Nullable PilotCall call) {
-    /** Supplies the reason that a node of an earlier release omits. */
-    public Coordinated {
-      reason =
-          withdrawn != null && reason == null
-              ? Sentence.of("traffic.advice.change.unsafe")
-              : reason;
-    }
-  }
+      @Nullable PilotCall call) {}
 
   /** The closest point of approach, predicted from the current velocities. */
   public record Approach(Instant at, long horizontalMm, int verticalFt) {}
@@ -105,10 +91,6 @@ public final class AlertViews {
       List<String> notices,
       List<String> possibleNotices,
       List<String> lines) {
-    /** Accepts the answer of an earlier release, which names no lines. */
-    public Advice {
-      lines = Objects.requireNonNullElse(lines, List.of());
-    }
 
     /** Creates a manoeuvre that crosses no line. */
     public Advice(

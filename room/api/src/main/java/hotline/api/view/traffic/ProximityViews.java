@@ -55,20 +55,13 @@ public final class ProximityViews {
       AlertAlarm alarm,
       @Nullable Instant accepted,
       @Nullable String acceptedBy,
-      Boolean quiet,
+      boolean quiet,
       @Nullable ContactLoss contactLost,
-      Boolean keepOut,
+      boolean keepOut,
       @Nullable DangerOccurrence occurrence,
       @Nullable String line,
-      Boolean strangers,
-      @Nullable Sentence keepOutName) {
-    /** Treats missing flags as false, because nodes of earlier releases omit them. */
-    public Warning {
-      keepOut = Boolean.TRUE.equals(keepOut);
-      quiet = Boolean.TRUE.equals(quiet);
-      strangers = Boolean.TRUE.equals(strangers);
-    }
-  }
+      boolean strangers,
+      @Nullable Sentence keepOutName) {}
 
   /**
    * An aircraft that is inside a declared volume or about to enter it.
