@@ -169,45 +169,25 @@ class TrackEvidenceTest {
 
     assertThat(pageOf(north)).contains("RLF21", firstFix).doesNotContain("added no tracks");
     Export bundle = export("");
-    assertThat(bundle.text("BUNDLE")).startsWith("hotline/3 ");
-    assertThat(bundle.warning()).contains("0.9.0 or later");
-    assertThat(pageOf(north)).contains("bundle-release", "0.9.0");
-    assertThat(pageOf(south)).as("South does not store the file").doesNotContain("bundle-release");
     assertThat(bundle.text("derived/tracks.geojson"))
         .contains("[[8.300000000,47.050000000],[8.307000000,47.055000000]]");
   }
 
   @Test
-  void olderVersionsKeepTheirTextAndAreChosenOnlyIfItIsRight() throws Exception {
+  void fileWithTwoAircraftIsNotDrawnAsOneTrack() throws Exception {
     seal(write(WITH_LON), "track", "Log");
-    Export first = export("");
-    assertThat(first.text("BUNDLE")).startsWith("hotline/1 ");
-    assertThat(first.warning()).doesNotContain("or later");
-    assertThat(pageOf(north)).doesNotContain("bundle-release");
-
     seal(write(WITH_LON + "HOUR:02:20Z,46,7,5000,SOU7\n"), "track", "Two");
     assertThat(export("").text("derived/tracks.geojson")).contains("Log").doesNotContain("Two");
-
-    seal(write(LONGITUDE_FIRST), "track", "Exchanged");
-    Export second = export("--bundle-version 2");
-    assertThat(second.warning()).contains("0.3.0 or later");
-    assertThat(second.text("derived/tracks.geojson"))
-        .contains("[[47.05,8.3],[47.055,8.307]]", "Two")
-        .doesNotContain("omitted");
   }
 
   @Test
-  void hemisphereColumnsSelectVersion4AndVersion3KeepsItsText() throws Exception {
+  void bundleReadsHemisphereColumns() throws Exception {
     String table =
         "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
     seal(write(table), "track", "Log");
     Export chosen = export("");
     assertThat(chosen.text("BUNDLE")).startsWith("hotline/4 ");
-    assertThat(chosen.warning()).contains("0.10.0 or later");
-    assertThat(pageOf(north)).contains("bundle-release");
     assertThat(chosen.text("derived/tracks.geojson")).contains("[[-58.300000000,-34.050000000]");
-    assertThat(export("--bundle-version 3").text("derived/tracks.geojson"))
-        .contains("[[58.300000000,34.050000000]");
   }
 
   @Test

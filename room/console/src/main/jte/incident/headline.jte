@@ -25,10 +25,6 @@
       <button class="btn" type="button" data-print>${page.text("picture.print")}</button>
       <a class="btn" href="/incidents/${reference}/bundle" download="${reference}.zip" title="${page.text("incident.bundle.note").toPlainText()}">${page.text("incident.bundle")}</a>
     </div>
-    !{var release = page.api().bundles().releaseRequiredByTracks(reference);}
-    @if(release.isPresent())
-      <p class="note noprint" id="bundle-release">${page.text("incident.bundle.release", Format.isolateValue(release.get()))}</p>
-    @endif
     !{var withheld = hotline.console.incident.OwnEvidence.withheldLabels(page, incident);}
     @if(!withheld.isEmpty())
       <p class="note noprint" id="bundle-note">

@@ -24,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,15 +141,8 @@ public final class RequestClient {
     return connection.parseJson(found, FlightMoves.class);
   }
 
-  public BundleFile exportIncident(
-      String incident, @Nullable Integer version, boolean handedOverOnly) {
-    var query = new StringJoiner("&", "?", "").setEmptyValue("");
-    if (version != null) {
-      query.add("version=" + version);
-    }
-    if (handedOverOnly) {
-      query.add("handedOverOnly=true");
-    }
+  public BundleFile exportIncident(String incident, boolean handedOverOnly) {
+    String query = handedOverOnly ? "?handedOverOnly=true" : "";
     ApiConnection.Download response =
         connection
             .download("incidents/" + ApiConnection.urlEncode(incident) + "/bundle" + query, false)
@@ -161,10 +153,7 @@ public final class RequestClient {
             .firstValue("Content-Disposition")
             .map(each -> List.of(each.split("\"", -1)))
             .orElse(List.of());
-    return new BundleFile(
-        parts.size() == 3 ? parts.get(1) : "incident.zip",
-        response.content(),
-        response.headers().firstValue(BundleFile.REQUIRED_RELEASE_HEADER).orElse(null));
+    return new BundleFile(parts.size() == 3 ? parts.get(1) : "incident.zip", response.content());
   }
 
   /** Downloads the audio of a call. The node identifies the listener by the token. */

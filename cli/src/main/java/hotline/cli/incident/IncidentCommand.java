@@ -353,18 +353,11 @@ public final class IncidentCommand extends JointEvidenceCommands {
               description = "The file to create (default: a name that the node chooses).")
           @Nullable Path out,
       @Option(
-              names = "--bundle-version",
-              paramLabel = "N",
-              description =
-                  "The bundle format: 1 to 4 (default: the oldest that shows the incident"
-                      + " correctly).")
-          @Nullable Integer version,
-      @Option(
               names = "--handed-over-only",
               description = "Leave out the files that this party has not handed over.")
           boolean handedOverOnly) {
     return node.withClientPrintingRefusal(line -> {
-      BundleFile bundle = BundleDownload.begin(node, line, incident, version, handedOverOnly);
+      BundleFile bundle = BundleDownload.begin(node, line, incident, handedOverOnly);
       return node.writeNewFile(out == null ? Path.of(bundle.name()) : out, bundle.content());
     });
   }

@@ -406,7 +406,7 @@ final class Routes {
     try {
       return new RouteResult.Download(
           "application/zip",
-          page.api().bundles().exportIncident(incident, null, handedOverOnly).content());
+          page.api().bundles().exportIncident(incident, handedOverOnly).content());
     } catch (RefusedException refused) {
       return new RouteResult.RefusedDownload(back, FormResult.of(refused.reply()));
     } catch (IOException e) {

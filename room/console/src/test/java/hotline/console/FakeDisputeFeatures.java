@@ -257,17 +257,11 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   }
 
   @Override
-  public BundleFile exportIncident(
-      String incident, @Nullable Integer version, boolean handedOverOnly) {
+  public BundleFile exportIncident(String incident, boolean handedOverOnly) {
     if (refuseBundleExport) {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));
     }
-    return new BundleFile(incident + ".zip", Content.of(new byte[] {'P', 'K'}), null);
-  }
-
-  @Override
-  public Optional<String> releaseRequiredByTracks(String incident) {
-    return Optional.empty();
+    return new BundleFile(incident + ".zip", Content.of(new byte[] {'P', 'K'}));
   }
 }

@@ -15,7 +15,6 @@ import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
 import hotline.line.evidence.bundle.BundleFiles;
 import hotline.line.evidence.bundle.BundlePart;
-import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.evidence.bundle.BundleWriter;
 import hotline.line.party.Genesis;
 import hotline.node.base.Micros;
@@ -37,10 +36,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Exports an incident as a bundle. The bundle holds a contiguous range of record entries around the
@@ -79,16 +78,12 @@ public final class BundleExport {
    * Returns the bundle archive of an incident.
    *
    * @param storedFiles the evidence files to include, each named by its SHA-256 hash
-   * @param version see {@link BundleWriter#finish}
    * @throws RefusedException if a required entry is not confirmed yet, the bundle would be too
    *     large, or the node is busy with other exports
    * @throws IOException if the record or a sealed file cannot be read
    */
   public BundleFile buildArchive(
-      IncidentFile incidentFile,
-      List<Path> storedFiles,
-      CosignedCheckpoints checkpoints,
-      @Nullable BundleVersion version)
+      IncidentFile incidentFile, List<Path> storedFiles, CosignedCheckpoints checkpoints)
       throws IOException {
     SortedSet<Long> indices = new TreeSet<>(record.keyEntryIndexes());
     indices.addAll(findAttachmentEntryIndexes(incidentFile.incident().id()));
@@ -139,26 +134,24 @@ public final class BundleExport {
       writer.addEvidence(PartStreams.measureSealedFile(each));
     }
     String name = "incident-" + incidentFile.incident().id().toString().substring(0, 12) + ".zip";
-    return toArchive(name, writer, version);
+    return toArchive(name, writer);
   }
 
   /** Completes the bundle, and refuses one that no verifier would accept because of its size. */
-  private static BundleFile toArchive(
-      String name, BundleWriter writer, @Nullable BundleVersion version) throws IOException {
-    BundleWriter.Finished bundle;
+  private static BundleFile toArchive(String name, BundleWriter writer) throws IOException {
+    SortedMap<String, BundlePart> files;
     try {
-      bundle = writer.finish(version);
+      files = writer.finish();
     } catch (BundlePart.TooLargeException _) {
       throw tooManyBytesException();
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
-    Content archive = Archive.of(bundle.files(), WORKING_HEAP_BYTES + writer.estimateHeapBytes());
-    if (archive.length() > Archive.ARCHIVE_BYTES_MAX
-        || bundle.files().size() > BundleFiles.FILES_MAX) {
+    Content archive = Archive.of(files, WORKING_HEAP_BYTES + writer.estimateHeapBytes());
+    if (archive.length() > Archive.ARCHIVE_BYTES_MAX || files.size() > BundleFiles.FILES_MAX) {
       throw tooManyBytesException();
     }
-    return new BundleFile(name, archive, bundle.version().requiredRelease());
+    return new BundleFile(name, archive);
   }
 
   private static RefusedException tooManyBytesException() {

@@ -109,7 +109,7 @@ public final class RandomLineApi {
       return cannedKeys;
     }
     if (method.getReturnType() == BundleFile.class) {
-      return new BundleFile("incident \"I\".zip", Content.of(chance.bytes(9)), "0.9.0");
+      return new BundleFile("incident \"I\".zip", Content.of(chance.bytes(9)));
     }
 
     if (method.getReturnType() == Past.class) {

@@ -200,32 +200,15 @@ public interface NodeQueries {
     /**
      * Exports an incident as a bundle that anyone can verify offline.
      *
-     * @param version the version of the bundle format. If it is null, the oldest version that shows
-     *     the incident correctly is used.
      * @param handedOverOnly whether to leave out the files that this party has not handed over
      * @throws RefusedException if the incident is unknown, too large or not yet confirmed
      * @throws IOException if the record cannot be read
      */
-    BundleFile exportIncident(String incident, @Nullable Integer version, boolean handedOverOnly)
-        throws IOException;
-
-    /**
-     * Returns the oldest release that can verify an incident's bundle, if its tracks exclude older
-     * ones. It exports nothing. Only the node's own pages use this method.
-     */
-    Optional<String> releaseRequiredByTracks(String incident);
+    BundleFile exportIncident(String incident, boolean handedOverOnly) throws IOException;
 
     /** Exports an incident as a bundle with all its stored files. */
-    default BundleFile exportIncident(String incident, @Nullable Integer version)
-        throws IOException {
-      return exportIncident(incident, version, false);
-    }
-
-    /**
-     * Exports an incident as a bundle, and chooses the version of the bundle format automatically.
-     */
     default BundleFile exportIncident(String incident) throws IOException {
-      return exportIncident(incident, null);
+      return exportIncident(incident, false);
     }
   }
 

@@ -1,6 +1,5 @@
 package hotline.line.evidence.bundle;
 
-import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.BundleCheck.InvalidBundleException;
 import hotline.line.party.Genesis;
 import hotline.record.statement.StatementId;
@@ -8,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the entries and the evidence of a bundle, and adds the generated reports (the {@code
@@ -78,46 +76,28 @@ public final class BundleWriter {
     return heapBytes;
   }
 
-  /** A complete bundle: its version, and all its files by name. */
-  public record Finished(BundleVersion version, SortedMap<String, BundlePart> files) {}
-
-  /** Returns the oldest version that {@link #finish} selects for a bundle with this evidence. */
-  public static BundleVersion oldestVersionFor(BundlePart file, IncidentBody.Sort sort) {
-    return BundleTracks.oldestVersionFor(file, sort);
-  }
-
   /**
-   * Completes the bundle.
+   * Completes the bundle in the newest version, and returns its files by name.
    *
-   * @param version null selects the oldest version that shows the tracks correctly and has no
-   *     hidden characters, so that as many releases as possible can check the bundle
    * @throws BundlePart.TooLargeException if a derived file is too large
    * @throws IllegalArgumentException if the entries do not form a bundle
    */
-  public Finished finish(@Nullable BundleVersion version) {
-    BundleVersion selected = version == null ? BundleVersion.ONE : version;
+  public SortedMap<String, BundlePart> finish() {
     CheckedBundle bundle;
     try {
-      bundle = CheckedBundle.of(indexOf(selected, new TreeMap<>()), genesis, entries, parts);
+      bundle = CheckedBundle.of(indexOf(new TreeMap<>()), genesis, entries, parts);
     } catch (InvalidBundleException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
-    }
-    BundleVersion forTracks = version == null ? BundleTracks.oldestVersionFor(bundle) : selected;
-    if (forTracks != selected) {
-      return finish(forTracks);
     }
     DerivedFiles derived = new DerivedFiles(bundle);
     SortedMap<String, BundlePart> all = new TreeMap<>(parts);
     derived.sources().forEach((name, source) -> all.put(name, BundlePart.measure(source)));
-    if (version == null && derived.hasProducedHiddenCharacters()) {
-      return finish(BundleVersion.TWO);
-    }
-    all.put(BundleFiles.INDEX_FILE_NAME, BundlePart.of(indexOf(selected, all).encode()));
-    return new Finished(selected, all);
+    all.put(BundleFiles.INDEX_FILE_NAME, BundlePart.of(indexOf(all).encode()));
+    return all;
   }
 
-  private BundleIndex indexOf(BundleVersion version, SortedMap<String, BundlePart> files) {
+  private BundleIndex indexOf(SortedMap<String, BundlePart> files) {
     return BundleIndex.of(
-        version, genesis.lineId(), incident, gapFreeFromIndex, gapFreeToIndex, files);
+        BundleVersion.NEWEST, genesis.lineId(), incident, gapFreeFromIndex, gapFreeToIndex, files);
   }
 }

@@ -12,7 +12,6 @@ import java.util.function.Consumer;
  */
 final class DerivedFiles {
   private final CheckedBundle bundle;
-  private boolean hasProducedHiddenCharacters;
 
   DerivedFiles(CheckedBundle bundle) {
     this.bundle = bundle;
@@ -26,14 +25,6 @@ final class DerivedFiles {
     add(files, "volumes.geojson", this::writeVolumes);
     add(files, "tracks.geojson", out -> BundleTracks.writeGeoJson(bundle, displayed(out)));
     return files;
-  }
-
-  /**
-   * Returns whether the text that has been produced so far contains invisible characters, which
-   * could mislead a reader.
-   */
-  boolean hasProducedHiddenCharacters() {
-    return hasProducedHiddenCharacters;
   }
 
   private void writeVolumes(Consumer<String> out) {
@@ -50,16 +41,6 @@ final class DerivedFiles {
       SortedMap<String, BundlePart.Source> files, String name, Consumer<Consumer<String>> writer) {
     files.put(
         BundleFiles.DERIVED_FOLDER + name,
-        sink -> writer.accept(text -> sink.accept(encode(text))));
-  }
-
-  private byte[] encode(String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    hasProducedHiddenCharacters |=
-        new String(bytes, StandardCharsets.UTF_8)
-            .replace("\r\n", "\n")
-            .codePoints()
-            .anyMatch(HiddenCharacters::isHidden);
-    return bytes;
+        sink -> writer.accept(text -> sink.accept(text.getBytes(StandardCharsets.UTF_8))));
   }
 }

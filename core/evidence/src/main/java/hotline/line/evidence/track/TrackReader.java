@@ -56,9 +56,4 @@ public final class TrackReader {
       return EvidenceTrack.unreadable(e.sentence(), Form.TRACK);
     }
   }
-
-  /** Returns whether two headings name the latitude and the longitude, in that order. */
-  public static boolean areLatitudeAndLongitude(String first, String second) {
-    return TrackColumn.LATITUDE.hasHeading(first) && TrackColumn.LONGITUDE.hasHeading(second);
-  }
 }

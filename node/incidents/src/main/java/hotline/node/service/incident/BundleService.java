@@ -4,10 +4,8 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.query.NodeQueries;
 import hotline.api.view.BundleFile;
-import hotline.line.body.IncidentBody;
 import hotline.line.casefile.incident.Exhibit;
 import hotline.line.casefile.incident.IncidentFile;
-import hotline.line.evidence.bundle.BundleVersion;
 import hotline.line.terms.Terms;
 import hotline.node.bundle.BundleExport;
 import hotline.node.bundle.BundleExport.CosignedCheckpoints;
@@ -23,9 +21,7 @@ import hotline.record.proof.Policy;
 import hotline.record.tiles.LogStore;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Exports an incident as a bundle, from the confirmed part of the record. */
 public final class BundleService implements NodeQueries.BundleExporter {
@@ -46,7 +41,6 @@ public final class BundleService implements NodeQueries.BundleExporter {
   private final ReferenceResolver referenceResolver;
   private final BundleExport bundleExport;
   private final SealedFiles sealedFiles;
-  private final BundleForecast forecast = new BundleForecast();
 
   public BundleService(
       ViewContext context,
@@ -63,16 +57,8 @@ public final class BundleService implements NodeQueries.BundleExporter {
   }
 
   @Override
-  public BundleFile exportIncident(
-      String incidentIdOrReference, @Nullable Integer bundleFormatVersion, boolean handedOverOnly)
+  public BundleFile exportIncident(String incidentIdOrReference, boolean handedOverOnly)
       throws IOException {
-    BundleVersion format =
-        bundleFormatVersion == null
-            ? null
-            : BundleVersion.of(bundleFormatVersion)
-                .orElseThrow(() ->
-                    new RefusedException(
-                        RefusalCodes.NOT_UNDERSTOOD, Sentence.of("reply.bundle-version")));
     Optional<IncidentFile> file = findFile(incidentIdOrReference);
     Optional<Terms> terms = context.terms();
     if (file.isEmpty() || terms.isEmpty()) {
@@ -87,24 +73,8 @@ public final class BundleService implements NodeQueries.BundleExporter {
     }
     return bundleExport.buildArchive(
         file.get(),
-        List.copyOf(storedFilesOf(file.get(), handedOverOnly).keySet()),
-        new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()),
-        format);
-  }
-
-  @Override
-  public Optional<String> releaseRequiredByTracks(String incident) {
-    try {
-      Optional<IncidentFile> file = findFile(incident);
-      return file.isEmpty()
-          ? Optional.empty()
-          : storedFilesOf(file.get(), false).entrySet().stream()
-              .map(each -> forecast.oldestVersionFor(each.getKey(), each.getValue()))
-              .max(Comparator.naturalOrder())
-              .map(BundleVersion::requiredRelease);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot list the sealed files", e);
-    }
+        List.copyOf(storedFilesOf(file.get(), handedOverOnly)),
+        new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()));
   }
 
   private Optional<IncidentFile> findFile(String incidentIdOrReference) {
@@ -114,12 +84,11 @@ public final class BundleService implements NodeQueries.BundleExporter {
   }
 
   /**
-   * Returns the stored files of an incident, each with the sort of its first seal. Every digest is
-   * public, so another party could seal the digest of one of this party's files. Such a seal must
-   * not cause the file to be included in a bundle.
+   * Returns the stored files of an incident. Every digest is public, so another party could seal
+   * the digest of one of this party's files. Such a seal must not cause the file to be included in
+   * a bundle.
    */
-  private Map<Path, IncidentBody.Sort> storedFilesOf(IncidentFile file, boolean handedOverOnly)
-      throws IOException {
+  private Set<Path> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
     Set<Hash> withheld = new HashSet<>();
     if (handedOverOnly) {
       WithheldEvidence.listFor(context, file, sealedFiles)
@@ -130,17 +99,14 @@ public final class BundleService implements NodeQueries.BundleExporter {
       Seals.sealOf(each)
           .ifPresent(seal -> firstSealers.putIfAbsent(seal.digest(), each.said().party()));
     }
-    Map<Path, IncidentBody.Sort> files = new HashMap<>();
+    Set<Path> files = new HashSet<>();
     for (Exhibit each : file.exhibits()) {
       Seals.sealOf(each)
           .filter(seal -> !withheld.contains(seal.digest()))
           .filter(seal ->
               each.said().party().equals(context.party())
                   || each.said().party().equals(firstSealers.get(seal.digest())))
-          .ifPresent(seal ->
-              sealedFiles
-                  .findEvenIfDamaged(seal.digest())
-                  .ifPresent(path -> files.putIfAbsent(path, seal.sort())));
+          .ifPresent(seal -> sealedFiles.findEvenIfDamaged(seal.digest()).ifPresent(files::add));
     }
     return files;
   }

@@ -151,7 +151,7 @@ class CallScenarioTest {
   }
 
   @Test
-  void timelineOfABundleNamesACallOnlyFromVersion2() throws IOException {
+  void timelineOfABundleNamesACall() throws IOException {
     String id = ring();
     line.waitUntil(
         () -> line.north().messages().message(id).orElseThrow().index() != null,
@@ -160,13 +160,11 @@ class CallScenarioTest {
     long size = line.north().line().record().size();
     line.waitUntil(
         () -> line.north().line().record().confirmedSize() >= size, "the incident is confirmed");
-    assertThat(timelineOf(incident, 1)).contains(id + ",north,WARNING,").doesNotContain(",CALL,");
-    assertThat(timelineOf(incident, 2)).contains(id + ",north,CALL,").doesNotContain("WARNING");
+    assertThat(timelineOf(incident)).contains(id + ",north,CALL,").doesNotContain("WARNING");
   }
 
-  private String timelineOf(String incident, int version) throws IOException {
-    byte[] bundle =
-        line.north().bundles().exportIncident(incident, version).content().toByteArray();
+  private String timelineOf(String incident) throws IOException {
+    byte[] bundle = line.north().bundles().exportIncident(incident).content().toByteArray();
     try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(bundle))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.getName().endsWith("timeline.csv")) {

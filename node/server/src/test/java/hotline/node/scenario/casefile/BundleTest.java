@@ -178,7 +178,7 @@ public class BundleTest {
   }
 
   @Test
-  void hiddenCharactersSelectBundleVersion2ButVersion1CanBeRequested() throws Exception {
+  void bundleShowsHiddenCharactersAndLiftings() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       LineApi north = line.north();
       String stop =
@@ -206,25 +206,16 @@ public class BundleTest {
       line.waitUntil(
           () -> tryExportBundle(north, incidentId).isPresent(), "the bundle can be exported");
 
-      byte[] version2 = north.bundles().exportIncident(incidentId).content().toByteArray();
-      byte[] version1 = north.bundles().exportIncident(incidentId, 1).content().toByteArray();
+      byte[] archive = north.bundles().exportIncident(incidentId).content().toByteArray();
 
-      assertThat(readFileAsText(version2, "BUNDLE")).startsWith("hotline/2 incident bundle\n");
-      assertThat(readFileAsText(version1, "BUNDLE")).startsWith("hotline/1 incident bundle\n");
       for (String fileName : List.of("derived/report.html", "derived/timeline.csv")) {
-        assertThat(readFileAsText(version2, fileName))
+        assertThat(readFileAsText(archive, fileName))
             .contains("FL⟦U+202E⟧013", "lifts " + stop.substring(0, 12))
             .doesNotContain("\u202e");
-        assertThat(readFileAsText(version1, fileName))
-            .contains(level)
-            .doesNotContain("⟦", "lifts ");
       }
-      assertThat(readFileAsText(version2, "derived/timeline.csv"))
+      assertThat(readFileAsText(archive, "derived/timeline.csv"))
           .contains("north,LIFTING,ok", "\r\n");
-      for (byte[] archive : List.of(version1, version2)) {
-        assertThat(new BundleCheck(Archive.unpack(archive), rootKeys(folder)).run().fault())
-            .isNull();
-      }
+      assertThat(new BundleCheck(Archive.unpack(archive), rootKeys(folder)).run().fault()).isNull();
     }
   }
 
@@ -238,7 +229,7 @@ public class BundleTest {
     SortedMap<String, byte[]> files = Archive.unpack(archive);
     BundleCheck.Result intact = new BundleCheck(files, rootKeysByParty).run();
     assertThat(intact.fault()).isNull();
-    assertThat(readFileAsText(archive, "BUNDLE")).startsWith("hotline/1 incident bundle\n");
+    assertThat(readFileAsText(archive, "BUNDLE")).startsWith("hotline/4 incident bundle\n");
     assertThat(intact.accusations()).isEmpty();
     assertThat(intact.held()).anyMatch(each -> each.startsWith("1 volumes opened"));
     assertThat(readFileAsText(archive, "derived/report.html"))

@@ -9,7 +9,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.BundleFile;
 import hotline.api.view.FlightMoves;
 import hotline.api.view.Views;
-import hotline.line.evidence.bundle.BundleVersion;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.Route.Body;
@@ -87,23 +86,13 @@ public final class ApiRoutes {
             "An incident as one archive that a third party can verify",
             List.of(
                 new Parameter(
-                    "version",
-                    "integer",
-                    "1 to 4; if left out, the oldest that shows the incident correctly"),
-                new Parameter(
                     "handedOverOnly",
                     "boolean",
                     "Leave out the files that this party has not handed over")),
             new Body.NoBody(),
             new ResponseType.Bytes(ZIP_MEDIA_TYPE),
             call ->
-                exportBundle(
-                    call.pathParameter("id"),
-                    call.request().queryParameter("version").isEmpty()
-                        ? null
-                        : (int)
-                            call.integerParameter("version", 1, 1, BundleVersion.values().length),
-                    call.booleanParameter("handedOverOnly"))),
+                exportBundle(call.pathParameter("id"), call.booleanParameter("handedOverOnly"))),
         new Route(
             "POST",
             "/notices/batch",
@@ -150,18 +139,12 @@ public final class ApiRoutes {
     return new Views.PastLine(past.at(), past.entries(), past.parties());
   }
 
-  private WebResponse exportBundle(
-      String incidentId, @Nullable Integer version, boolean handedOverOnly) {
+  private WebResponse exportBundle(String incidentId, boolean handedOverOnly) {
     try {
-      BundleFile bundle = line.bundles().exportIncident(incidentId, version, handedOverOnly);
+      BundleFile bundle = line.bundles().exportIncident(incidentId, handedOverOnly);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
-      WebResponse response =
-          WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
-              .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
-      String release = bundle.requiredRelease();
-      return release == null
-          ? response
-          : response.withHeader(BundleFile.REQUIRED_RELEASE_HEADER, release);
+      return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
+          .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
     } catch (IOException e) {
       throw Problem.newException(
           503, RefusalCodes.DISK, "The record cannot be read: " + e.getMessage());
