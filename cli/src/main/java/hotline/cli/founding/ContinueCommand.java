@@ -7,7 +7,6 @@ import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.setup.PartyFolder;
 import hotline.cli.setup.ServiceCommands;
-import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
@@ -84,14 +83,6 @@ public final class ContinueCommand implements Callable<Integer> {
       paramLabel = "TEXT",
       description = "At the new host: the line's name (default: the names of its parties).")
   private @Nullable String lineName;
-
-  @Option(
-      names = "--rules",
-      paramLabel = "VERSION",
-      description =
-          "At the new host: the newest rules that the line may get (default: the newest that"
-              + " all its nodes have announced). The rules in force are always retained.")
-  private int rulesMax = RulesVersion.NEWEST.number();
 
   @Option(
       names = "--out",
@@ -208,7 +199,7 @@ public final class ContinueCommand implements Callable<Integer> {
         }
         dialog.confirmFingerprint(each.getValue(), phrases, each.getKey());
       }
-      return succession.found(remaining, newerFiles, lineName, rulesMax);
+      return succession.found(remaining, newerFiles, lineName);
     }
     succession.requireValid(received);
     dialog

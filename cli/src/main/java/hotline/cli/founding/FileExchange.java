@@ -123,8 +123,7 @@ final class FileExchange {
     for (byte[] file : added.values()) {
       PartyFile _ = folder.addPartyFile(file);
     }
-    Genesis genesis =
-        line.isPresent() ? line.get() : folder.foundLine(title, RulesVersion.AT_SETUP);
+    Genesis genesis = line.isPresent() ? line.get() : folder.foundLine(title);
     return new LineFile(config.party(), genesis, distributed);
   }
 

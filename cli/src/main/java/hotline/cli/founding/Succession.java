@@ -75,17 +75,6 @@ final class Succession {
     return Math.max(rules.inForce(), genesis.rules().number());
   }
 
-  /** Returns the rules in force, or newer ones if all remaining parties have announced them. */
-  private RulesVersion nextRules(List<String> remaining, int rulesMax) {
-    int announced =
-        rules.parties().stream()
-            .filter(each -> remaining.contains(each.party()))
-            .mapToInt(each -> Math.min(each.knows(), RulesVersion.NEWEST.number()))
-            .min()
-            .orElse(0);
-    return RulesVersion.of(Math.max(Math.min(announced, rulesMax), rulesInForce())).orElseThrow();
-  }
-
   /** Returns the parties of the current line that are not on the next one. */
   List<String> departingParties(LineFile next) {
     return terms.partyNames().stream()
@@ -98,10 +87,8 @@ final class Succession {
    * arguments returns the same file.
    *
    * @param newerFiles party files that replace the stored ones, by party
-   * @param rulesMax the newest rules to which the line may move
    */
-  LineFile found(
-      List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name, int rulesMax)
+  LineFile found(List<String> remaining, Map<String, byte[]> newerFiles, @Nullable String name)
       throws IOException {
     Map<String, byte[]> stored = storedPartyFiles();
     List<CborBytes> files = new ArrayList<>();
@@ -135,9 +122,7 @@ final class Succession {
           LineFile.decode(Files.readAllBytes(prepared))
               .toOptional()
               .filter(each -> each.files().equals(files) && each.genesis().name().equals(title))
-              .filter(each -> each.genesis().rules().number() >= rulesInForce())
-              .filter(
-                  each -> each.genesis().rules().number() <= Math.max(rulesMax, rulesInForce()));
+              .filter(each -> each.genesis().rules().number() >= rulesInForce());
       if (earlier.isPresent()) {
         return earlier.get();
       }
@@ -146,9 +131,7 @@ final class Succession {
     new SecureRandom().nextBytes(nonce);
     LineFile next =
         new LineFile(
-            config.party(),
-            new Genesis(nextRules(remaining, rulesMax), title, founders, nonce),
-            files);
+            config.party(), new Genesis(RulesVersion.NEWEST, title, founders, nonce), files);
     StoredFiles.replace(config.data(), LineSwitch.PREPARED_LINE_FILE, next.encode());
     return next;
   }

@@ -3,7 +3,6 @@ package hotline.cli.health;
 import hotline.api.BuildInfo;
 import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
-import hotline.line.base.RulesVersion;
 import java.util.Optional;
 
 /** The checks that read the views of a running node. */
@@ -60,10 +59,8 @@ final class NodeChecks {
     String detail =
         "%s Version %d of the rules is in force; the node supports versions up to %d."
             .formatted(program, rules.inForce(), rules.newest());
-    // A new line begins with older rules than the newest. That deserves a warning only once every
-    // party supports newer ones.
-    return rules.inForce() == rules.newest()
-            || (rules.inForce() >= RulesVersion.AT_SETUP.number() && !rules.ready())
+    // Except under rules 1, a line that cannot move to newer rules yet deserves no warning.
+    return rules.inForce() == rules.newest() || (rules.inForce() > 1 && !rules.ready())
         ? HealthFinding.passed("versions", detail)
         : HealthFinding.warn("versions", detail, rules.next().toString());
   }

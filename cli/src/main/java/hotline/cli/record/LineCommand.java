@@ -7,21 +7,17 @@ import hotline.cli.print.Output;
 import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.cli.setup.NodeSettings;
-import hotline.line.base.RulesVersion;
 import hotline.line.party.Genesis;
 import hotline.node.setup.NextLineFolder;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** The {@code hotline line} commands, which found, join, renew and show a line. */
 @Command(
@@ -44,19 +40,6 @@ public final class LineCommand {
     }
   }
 
-  /** Parses a version number of the rules. */
-  static final class RulesVersionConverter implements ITypeConverter<RulesVersion> {
-    @Override
-    public RulesVersion convert(String text) {
-      return Arrays.stream(RulesVersion.values())
-          .filter(each -> each.toString().equals(text))
-          .findFirst()
-          .orElseThrow(() ->
-              new TypeConversionException(
-                  "this release supports rules 1 to " + RulesVersion.NEWEST));
-    }
-  }
-
   @Command(
       footer = "hotline line found --data north --out line.genesis \"North-South\"",
       description = "Founds a line between this party and all parties whose files have been added.")
@@ -69,14 +52,6 @@ public final class LineCommand {
               description =
                   "The file to which the genesis is written. The other parties need it to join.")
           @Nullable Path out,
-      @Option(
-              names = "--rules",
-              paramLabel = "VERSION",
-              converter = RulesVersionConverter.class,
-              description =
-                  "The initial version of the rules, 1 to 4 (default: 2). A party that"
-                      + " runs release 0.1.0 needs 1.")
-          @Nullable RulesVersion rules,
       @Parameters(
               paramLabel = "NAME",
               description = "The line's display name, up to 64 characters.")
@@ -84,7 +59,7 @@ public final class LineCommand {
     return node.runOnFolder(
         settings,
         folder -> {
-          Genesis genesis = folder.foundLine(name, rules == null ? RulesVersion.AT_SETUP : rules);
+          Genesis genesis = folder.foundLine(name);
           if (out != null) {
             node.writeFile(out, genesis.encoded().encode());
           }

@@ -1,6 +1,5 @@
 package hotline.cli.setup;
 
-import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.Genesis;
 import hotline.node.config.NodeConfig;
@@ -277,9 +276,9 @@ public final class PartyFolder {
     return all;
   }
 
-  /** Founds a line between all known parties, under the given rules. */
-  public Genesis foundLine(String name, RulesVersion rules) throws IOException {
-    return lineFolder.createLine(name, rules, ownPartyFile(), RANDOM);
+  /** Founds a line between all known parties. */
+  public Genesis foundLine(String name) throws IOException {
+    return lineFolder.createLine(name, ownPartyFile(), RANDOM);
   }
 
   /** Joins the line with this genesis. */

@@ -254,8 +254,7 @@ public final class TermsCommand {
                       host, folder.founderPartyFiles().values(), orEmpty(categories))
                   : FirstTerms.sheetCopiedFrom(
                       readTermsFile(node, like), host, folder.founderPartyFiles().values());
-          Sheet withRules = AnnouncedRules.applyTo(sheet, node, folder.data());
-          Terms terms = buildTerms(node, () -> clauses.applyTo(new SheetEditor(withRules)));
+          Terms terms = buildTerms(node, () -> clauses.applyTo(new SheetEditor(sheet)));
           node.writeFile(out, terms.encode());
           return TermsPrinter.DraftSummary.of(terms, List.of());
         },

@@ -80,7 +80,7 @@ final class TemporaryLine {
             .map(each -> new Genesis.Founder(each.party(), each.root()))
             .toList();
     return new Genesis(
-        RulesVersion.AT_SETUP, "Conformance test", founders, randomBytes(Genesis.NONCE_BYTES));
+        RulesVersion.NEWEST, "Conformance test", founders, randomBytes(Genesis.NONCE_BYTES));
   }
 
   private Terms termsWith(PartyFile... others) {

@@ -24,14 +24,11 @@ public enum RulesVersion {
   /** Lets the minima of a zone have a floor and a ceiling. */
   FOUR(4);
 
-  /** The newest rules version that this program supports, which the node announces. */
-  public static final RulesVersion NEWEST = FOUR;
-
   /**
-   * The version with which setup founds a line. The other parties' releases are not known at that
-   * point, so newer rules come into force through terms, once every node has announced them.
+   * The newest rules version that this program supports, which the node announces, and under which
+   * every new line begins.
    */
-  public static final RulesVersion AT_SETUP = TWO;
+  public static final RulesVersion NEWEST = FOUR;
 
   public static final Codec<RulesVersion> CODEC =
       new Codec<>(RulesVersion::read, rules -> CborValue.of(rules.number));

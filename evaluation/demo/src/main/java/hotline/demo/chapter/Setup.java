@@ -3,7 +3,6 @@ package hotline.demo.chapter;
 import hotline.cli.setup.PartyFolder;
 import hotline.demo.stage.DemoNames;
 import hotline.demo.stage.DemoSky;
-import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.node.config.NodeConfigFile;
 import java.io.IOException;
@@ -68,7 +67,7 @@ public final class Setup {
         createPartyFolder(folder, DemoNames.SOUTH, addresses, receivers.get(DemoNames.SOUTH));
     north.addPartyFile(south.export(List.of()).file());
     south.addPartyFile(north.export(List.of()).file());
-    south.joinLine(north.foundLine(LINE_NAME, RulesVersion.NEWEST).encoded().encode());
+    south.joinLine(north.foundLine(LINE_NAME).encoded().encode());
     return new Setup(north, south);
   }
 

@@ -70,7 +70,7 @@ class RulesUpgradeTest {
 
   @Test
   void firstTermsSelectTheRulesThatEveryNodeHasAnnounced() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder, RulesVersion.AT_SETUP).start()) {
+    try (TwoNodes line = new TwoNodes(folder, RulesVersion.TWO).start()) {
       line.waitUntil(() -> draftedRules(line.north()).equals(List.of("4")), "both announcements");
       line.agreeOnTerms(
           line.defaultTerms().toDraft().set(Clauses.RULES, Optional.of(RulesVersion.FOUR)).build());

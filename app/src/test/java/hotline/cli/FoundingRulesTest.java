@@ -2,7 +2,6 @@ package hotline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.query.LineApi;
 import hotline.api.view.TermsViews;
 import hotline.testkit.GateTest;
 import java.io.IOException;
@@ -11,17 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests that the commands select the rules that all nodes have announced, and retain them. */
+/** Tests that the commands found a line under the newest rules. */
 @GateTest
 @Timeout(400)
-class AnnouncedRulesTest {
+class FoundingRulesTest {
   @Test
-  void draftedTermsSelectTheNewestRulesAndAChangeOfHostRetainsThemWithSharedPositions(
+  void firstTermsCanUseTheNewestRulesAndAChangeOfHostRetainsThemWithSharedPositions(
       @TempDir Path folder) throws IOException {
     try (ThreePartyLine line = new ThreePartyLine(folder)) {
       line.foundWithoutTerms();
-      line.await("north", "the announcements", AnnouncedRulesTest::offersRulesFour);
-      assertThat(line.api("north").rulesVersion().rules().inForce()).isEqualTo(2);
 
       line.run(
           "north",
@@ -47,10 +44,5 @@ class AnnouncedRulesTest {
           .isEqualTo(new TermsViews.Terms.ZoneMinima(926_000, 250, null, 5_000L));
       assertThat(carried.clauses()).anyMatch(clause -> clause.toString().startsWith("29"));
     }
-  }
-
-  private static boolean offersRulesFour(LineApi api) {
-    return api.termsSheets().termsSheet().clauses().stream()
-        .anyMatch(each -> each.name().equals("rules") && each.values().contains("4"));
   }
 }
