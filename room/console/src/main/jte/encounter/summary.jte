@@ -15,7 +15,7 @@
     page.text("encounters.warning.note", view.seconds(totals.warning().leastS()), totals.warning().count()))
   @template.part.figure("enl", page.text("encounters.response"), view.seconds(totals.acknowledgement().medianS()),
     page.text("encounters.response.note", view.seconds(totals.acknowledgement().mostS()), totals.unacknowledged()))
-  @if(totals.missed() != null && totals.missed() > 0)
+  @if(totals.missed() > 0)
     @template.part.figure("enl", page.text("encounters.missed"), totals.missed(), page.text("encounters.missed.note"))
   @endif
 </ul>

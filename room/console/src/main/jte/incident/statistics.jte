@@ -26,18 +26,16 @@
 @template.part.table("sc", page.text("statistics.conflicts"), page.textColumns("statistics.conflicts.columns"), rows = @`
   @for(var week : statistics.weeks())
     !{var flown = week.flown();}
-    @if(flown != null)
-      <tr>
-        <th scope="row">${Format.isolateValue(week.week())}</th>
-        <td>${page.partyBadge(week.party(), true)}</td>
-        <td>${page.text("statistics.of", flown.activated(), week.notices())}</td>
-        <td>${flown.wilco()}</td>
-        <td>${flown.unable()}</td>
-        <td>${flown.arranged()}</td>
-        <td>${flown.overtaken()}</td>
-        <td>${flown.disputes()}</td>
-      </tr>
-    @endif
+    <tr>
+      <th scope="row">${Format.isolateValue(week.week())}</th>
+      <td>${page.partyBadge(week.party(), true)}</td>
+      <td>${page.text("statistics.of", flown.activated(), week.notices())}</td>
+      <td>${flown.wilco()}</td>
+      <td>${flown.unable()}</td>
+      <td>${flown.arranged()}</td>
+      <td>${flown.overtaken()}</td>
+      <td>${flown.disputes()}</td>
+    </tr>
   @endfor
 `, none, aside = page.text("statistics.conflicts.note"))
 <details>

@@ -140,17 +140,15 @@ final class BreachPrinter {
             "WEEK", "PARTY", "ACTIVATED", "WILCO", "UNABLE", "ARRANGED", "OVERTAKEN", "DISPUTES");
     for (StatisticViews.WeekCount week : weeks) {
       StatisticViews.FlightOutcomes flown = week.flown();
-      if (flown != null) {
-        table.addRow(
-            week.week(),
-            week.party(),
-            QuantityText.formatCount(flown.activated()),
-            QuantityText.formatCount(flown.wilco()),
-            QuantityText.formatCount(flown.unable()),
-            QuantityText.formatCount(flown.arranged()),
-            QuantityText.formatCount(flown.overtaken()),
-            QuantityText.formatCount(flown.disputes()));
-      }
+      table.addRow(
+          week.week(),
+          week.party(),
+          QuantityText.formatCount(flown.activated()),
+          QuantityText.formatCount(flown.wilco()),
+          QuantityText.formatCount(flown.unable()),
+          QuantityText.formatCount(flown.arranged()),
+          QuantityText.formatCount(flown.overtaken()),
+          QuantityText.formatCount(flown.disputes()));
     }
     output.printTable(table, "No figures for conflicts.");
     output.printLine("");

@@ -110,9 +110,7 @@ public final class EncounterCommand {
                 formatSeconds(totals.acknowledgement().medianS()),
                 formatSeconds(totals.acknowledgement().mostS()),
                 totals.unacknowledged()));
-    if (totals.missed() != null) {
-      output.printLine("Missed by the main watch, and found by the backstop: " + totals.missed());
-    }
+    output.printLine("Missed by the main watch, and found by the backstop: " + totals.missed());
     if (log.incompleteUntil() != null) {
       output.printLine(
           Sentence.of("encounters.incomplete", log.incompleteUntil().toString()).toString());

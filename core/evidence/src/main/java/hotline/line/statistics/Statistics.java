@@ -151,7 +151,7 @@ public final class Statistics {
     switch (effect) {
       case MessageEffect.MessageArrived(LineMessage message) -> {
         // Messages that lift a STOP, or that start or end a voice call, are sent as WARNINGs, but
-        // are not counted as warnings. Keep-outs and arrangements count by kind, as at older nodes.
+        // are not counted as warnings. Keep-outs and arrangements count by kind.
         MessageMeaning meaning = message.meaning();
         if (message.mode() == lineMode
             && !meaning.isCallSignal()

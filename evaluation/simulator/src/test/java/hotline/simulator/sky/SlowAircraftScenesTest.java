@@ -227,7 +227,7 @@ class SlowAircraftScenesTest extends TwoPartyScenes {
 
   private long missed() {
     var log = scene.north.api().encounters().encounterLog("", "", "", false, "", 0, 10);
-    return Objects.requireNonNull(log.totals().missed());
+    return log.totals().missed();
   }
 
   /** Two members work a fire. One lifts its load at 40 kt through the other's hover at 150 s. */

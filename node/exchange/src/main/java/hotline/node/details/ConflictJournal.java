@@ -54,7 +54,7 @@ public final class ConflictJournal implements Closeable {
           + " other_party TEXT NOT NULL, known INTEGER NOT NULL, why TEXT NOT NULL, was BLOB,"
           + " gone INTEGER NOT NULL) STRICT";
 
-  /** The minima of the journal's conflicts. Releases up to 0.3.0 ignore this table. */
+  /** The minima of the journal's conflicts. */
   static final String CREATE_MINIMA_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS conflict_minima (known_id INTEGER PRIMARY KEY,"
           + " minima BLOB NOT NULL, margins_only INTEGER NOT NULL) STRICT";

@@ -10,8 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * Stores the plan that is being applied, and the pairs of this party's flights that conflict with
- * each other if only one of them is moved. Releases up to 0.3.0 ignore both tables. This class is
- * thread-safe.
+ * each other if only one of them is moved. This class is thread-safe.
  */
 public final class AppliedPlanStore {
   static final String CREATE_PLAN_TABLE_SQL =

@@ -12,8 +12,7 @@ import tools.jackson.core.JacksonException;
 
 /**
  * Exports the {@link FlightData} of a flight, and restores it to the flight's copy on another line.
- * It stores which flight each copy replaces, and what has stayed behind. Releases up to 0.9.0
- * ignore the table. This class is thread-safe.
+ * It stores which flight each copy replaces, and what has stayed behind. This class is thread-safe.
  */
 public final class CopiedFlightStore {
   static final List<String> SCHEMA_SQL =

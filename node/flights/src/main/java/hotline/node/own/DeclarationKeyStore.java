@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Stores which notice was signed for each of the most recent idempotency keys. Releases up to 0.3.0
- * ignore the table. This class is thread-safe.
+ * Stores which notice was signed for each of the most recent idempotency keys. This class is
+ * thread-safe.
  */
 public final class DeclarationKeyStore {
   static final String CREATE_TABLE_SQL =

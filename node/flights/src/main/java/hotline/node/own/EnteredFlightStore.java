@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * of a notice do not show whether a floor is the ground, or whether the airspace was published.
  *
  * <p>Every release stores the request of each version of a notice. The source is in a table of its
- * own, which releases up to 0.3.0 ignore. This class is thread-safe.
+ * own. This class is thread-safe.
  */
 public final class EnteredFlightStore {
   static final String CREATE_TABLE_SQL =

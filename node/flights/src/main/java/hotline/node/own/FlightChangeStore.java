@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores the changes that officers have made to flights in the air, until the pilot has been told
- * and the change is recorded. Releases up to 0.9.0 ignore the table.
+ * and the change is recorded.
  *
  * <p>This class is thread-safe. Reading never waits for the disk.
  */

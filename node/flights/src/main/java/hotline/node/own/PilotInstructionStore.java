@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 
 /**
  * Stores what the pilots of this party's flights have not been told yet, and the keep-outs of which
- * they have been told. Releases up to 0.4.0 ignore both tables.
+ * they have been told.
  *
  * <p>This class is thread-safe. Reading never waits for the disk.
  */

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 
 /**
  * Stores the latest answer of a take-off check that an officer has accepted for each flight.
- * Releases up to 0.8.0 ignore the table.
  *
  * <p>This class is thread-safe. Reading never waits for the disk.
  */

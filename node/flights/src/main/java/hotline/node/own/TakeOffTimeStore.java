@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 
 /**
  * Stores when each of this party's flights has taken off. An entry belongs to the flight and not to
- * a version, so no amendment changes it. Releases up to 0.9.0 ignore the table.
+ * a version, so no amendment changes it.
  *
  * <p>This class is thread-safe. Reading never waits for the disk.
  */

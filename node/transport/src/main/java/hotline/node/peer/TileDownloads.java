@@ -15,8 +15,7 @@ import java.util.SequencedMap;
  * <p>The bytes received are retained, so a download resumes after a failure. A partial tile is a
  * prefix of every later version of the same tile, so a follower also fetches only the new entries.
  * An assembled file is checked against the party's {@code ETag}, and is fetched again from its
- * start if it does not match. A node of an earlier release ignores the range and sends the whole
- * file.
+ * start if it does not match. A node may ignore the range and send the whole file.
  *
  * <p>This class is thread-safe.
  */

@@ -75,8 +75,7 @@ public interface TodoApi {
    * An item of the to-do list.
    *
    * @param id identifies the item, here and in the messages of every pager
-   * @param key identifies the item as it is listed now, for {@code POST /todo/acknowledge}; null
-   *     from a node of an earlier release
+   * @param key identifies the item as it is listed now, for {@code POST /todo/acknowledge}
    * @param sounding whether the item sounds an alarm now
    * @param party the party whose message, call, flight or suspension it is, if any
    * @param warning the code of the warning that the item shows, if any
@@ -85,7 +84,7 @@ public interface TodoApi {
    */
   record ListedItem(
       String id,
-      @Nullable String key,
+      String key,
       ItemKind kind,
       PagingTopic topic,
       Severity severity,

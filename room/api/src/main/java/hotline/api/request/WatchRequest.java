@@ -12,8 +12,7 @@ public sealed interface WatchRequest extends Request {
    * Makes an officer responsible for the watch at a post.
    *
    * @param read whether the officer has read the list of items that still need attention. After a
-   *     handover, the request is refused if this is false. Null is accepted, because clients of
-   *     release 0.1.0 do not send this field.
+   *     handover, the request is refused if this is false. It may be omitted.
    */
   @Operation(
       path = "/watch/{post}/take",

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *     given as volumes
  * @param obstacles the keep-outs and the known blocks that the flight would cross
  * @param broad the blocks and their consequences; null for an exact flight
- * @param disclosure what other parties can obtain; null from a node of an earlier release
+ * @param disclosure what other parties can obtain
  * @param levels whether the flight is in another party's levels; null if it is known not to be
  * @param terrain a caution that names known terrain above a level leg or a stay; null if none is
  *     known

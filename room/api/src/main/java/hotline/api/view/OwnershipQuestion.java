@@ -20,8 +20,9 @@ public final class OwnershipQuestion {
   private static final String ANSWERS =
       " Answer AFFIRM (yours), NEGATIVE (not yours) or UNABLE (you do not say). Every party can read this permanently.";
 
-  /** Releases up to 0.5.0 offer other answers to a WARNING. */
-  private static final String OLDER_ANSWERS = " WILCO counts as AFFIRM, and ROGER as NEGATIVE.";
+  /** The software of a party with the urgent profile may offer only these answers to a WARNING. */
+  private static final String ANSWERS_TO_A_WARNING =
+      " WILCO counts as AFFIRM, and ROGER as NEGATIVE.";
 
   /** It admits no free text, which could change what the answers mean. */
   private static final Pattern WORDING =
@@ -32,7 +33,7 @@ public final class OwnershipQuestion {
               + ")?"
               + Pattern.quote(ANSWERS)
               + "(?:"
-              + Pattern.quote(OLDER_ANSWERS)
+              + Pattern.quote(ANSWERS_TO_A_WARNING)
               + ")?");
 
   public static final List<AnswerWord> ANSWER_WORDS =
@@ -61,7 +62,7 @@ public final class OwnershipQuestion {
         + "."
         + (isDoubtful ? DOUBT : "")
         + ANSWERS
-        + (kind == MessageKind.WARNING ? OLDER_ANSWERS : "");
+        + (kind == MessageKind.WARNING ? ANSWERS_TO_A_WARNING : "");
   }
 
   /**
@@ -89,6 +90,6 @@ public final class OwnershipQuestion {
 
   /** Returns the text of a question without its instructions, which the buttons replace. */
   public static String withoutInstructions(String text) {
-    return text.replace(ANSWERS, "").replace(OLDER_ANSWERS, "");
+    return text.replace(ANSWERS, "").replace(ANSWERS_TO_A_WARNING, "");
   }
 }

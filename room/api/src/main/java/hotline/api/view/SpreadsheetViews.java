@@ -101,7 +101,7 @@ public final class SpreadsheetViews {
    * Describes a whole sheet.
    *
    * @param preselected the keys of the preselected items on all pages
-   * @param flights the flights that those items declare; null from a node of an earlier release
+   * @param flights the flights that those items declare
    */
   public record SpreadsheetSummary(
       List<ImportQuestion> questions,
@@ -109,7 +109,7 @@ public final class SpreadsheetViews {
       List<RowCount> counts,
       List<String> preselected,
       List<UnreadColumn> unread,
-      BroadViews.@Nullable FlightCounts flights) {}
+      BroadViews.FlightCounts flights) {}
 
   /**
    * A column that supplies no field of a flight.

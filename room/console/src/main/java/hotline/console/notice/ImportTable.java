@@ -254,7 +254,7 @@ public final class ImportTable {
 
   /** Counts the rows that {@link #keysOnOtherPages} returns. */
   public Counts countOnOtherPages() {
-    FlightCounts all = Objects.requireNonNull(summary().findAny().orElseThrow().flights());
+    FlightCounts all = summary().findAny().orElseThrow().flights();
     Counts here = countPreselected();
     int exact = all.exact() - here.exact();
     int broad = all.broad() - here.broad();

@@ -306,8 +306,7 @@ public final class FlightAdvisor {
   }
 
   /**
-   * Returns the best move in each of the directions up, down, later and earlier. Clients written
-   * for release 0.2.0 expect a move to change only the level or the time, so a combined move is
+   * Returns the best move in each of the directions up, down, later and earlier. A combined move is
    * offered only if no simple move exists. A level for the opposite direction comes after both.
    */
   private static List<Displacement> searchEachDirection(

@@ -2,8 +2,8 @@ package hotline.node.service.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.node.keys.SecretFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -41,12 +41,12 @@ class BroadImportMemoryTest {
 
   @Test
   void settingsThatAnEarlierReleaseStoredInThreePlacesSurviveTheNextWrite() throws IOException {
-    Files.writeString(
+    SecretFiles.write(
         folder.resolve("import-mappings.json"),
         """
         {"mappings": {"a": {"height-unit": "ft"}, "a disclosure": {"disclosure": "broad"}}}\
         """);
-    Files.writeString(
+    SecretFiles.write(
         folder.resolve("import-columns.json"),
         """
         {"mappings": {"a": {"ignore": "Crew"}}}\

@@ -44,8 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends one party the files that have been handed over to it, one part at a time. The file with the
- * fewest bytes left goes first, and interrupts a larger one. A receiver of release 0.8.0 then
- * discards what it has of the larger file.
+ * fewest bytes left goes first, and interrupts a larger one.
  *
  * <p>A part is as small as the link requires, and is followed by a pause as long as its
  * transmission. An urgent message therefore waits behind at most one part. After any failure the

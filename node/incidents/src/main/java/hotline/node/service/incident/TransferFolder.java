@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The folder {@code transfers} of a node, which releases up to 0.7.0 ignore.
+ * The folder {@code transfers} of a node.
  *
  * <p>{@code from/PARTY/DIGEST} is a file that the party has sent and that matched its seal. An
  * unfinished file has a dot before its name, so backups omit it. {@code to/PARTY/DIGEST.json} is

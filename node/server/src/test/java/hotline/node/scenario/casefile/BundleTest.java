@@ -50,7 +50,8 @@ import org.junit.jupiter.api.io.TempDir;
 @GateTest
 public class BundleTest {
   private static final byte[] TRACK_CSV =
-      "time,lat,lng,height\n1,47.0,8.0,10000\n2,47.1,8.1,10000\n".getBytes(StandardCharsets.UTF_8);
+      "time,lat,lng\n2026-01-01T12:00:00Z,47.0,8.0\n2026-01-01T12:01:00Z,47.1,8.1\n"
+          .getBytes(StandardCharsets.UTF_8);
 
   @TempDir Path folder;
 
@@ -240,7 +241,8 @@ public class BundleTest {
     assertThat(readFileAsText(archive, "derived/timeline.csv"))
         .contains("puts as a fact: “Both were airborne.”", "south,AGREE,ok,\"signs ")
         .doesNotContain("\"FACT\"", "\"AGREE\"");
-    assertThat(readFileAsText(archive, "derived/tracks.geojson")).contains("[8.0,47.0],[8.1,47.1]");
+    assertThat(readFileAsText(archive, "derived/tracks.geojson"))
+        .contains("[8.000000000,47.000000000],[8.100000000,47.100000000]");
     assertThat(readFileAsText(archive, "derived/volumes.geojson")).contains("\"radiusMm\":9260000");
 
     // A change to any file is detected, even if the manifest is regenerated.

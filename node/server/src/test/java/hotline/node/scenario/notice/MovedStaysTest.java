@@ -118,6 +118,44 @@ class MovedStaysTest {
     assertThat(placeOf(again).distanceMm(ORBIT)).isBetween(19 * 1_852_000L, 20 * 1_852_000L);
   }
 
+  @Test
+  void moveOfAStaySurvivesARestartWhileItIsApplied() throws IOException {
+    var _ =
+        planner.declareFlight(
+            line.north(), planner.blockNotice("BLOCK", "46.5 N 9.0 E", 50, 400, 0, 300));
+    var route =
+        new NoticeRequest.Route(
+            List.of(SORTIE.formatted("FL210", "")),
+            null,
+            null,
+            null,
+            takeOff.toString(),
+            null,
+            null);
+    var _ =
+        planner.declareFlight(
+            line.south(), NoticeRequest.Declare.builder("transit").route(route).build());
+    planner.awaitConflicts(1);
+    assertSucceeded(line.south().submit(new PlanRequest.Resolve(false, true)));
+    Plan plan = planner.awaitPlannerFinished(line.south());
+    for (String call : List.of("STATEMENTS", "BATCH", "NEXT_BATCH")) {
+      line.unreachableTargets.put(TwoNodes.NORTH + " " + call, true);
+    }
+    assertSucceeded(line.south().submit(new PlanRequest.Apply(plan.id(), null)));
+    line.waitUntil(() -> line.south().line().outbox().waiting() > 0, "the move is signed");
+
+    line.stop(TwoNodes.SOUTH);
+    var _ = line.start(TwoNodes.SOUTH);
+
+    var restored = line.south().planner().plan().orElseThrow().moves().getFirst();
+    assertThat(restored.stay()).isNotNull().isEqualTo(plan.moves().getFirst().stay());
+    assertThat(restored.applied()).isFalse();
+    line.unreachableTargets.clear();
+    line.waitUntil(
+        () -> line.south().planner().plan().orElseThrow().moves().getFirst().applied(),
+        "the restored plan shows the recorded move");
+  }
+
   @ParameterizedTest
   @CsvSource({"FL210, ', fixed', false", "FL150, '', false", "FL210, '', true"})
   void fixedLowAndBroadStaysDoNotMove(String level, String details, boolean isBroad) {

@@ -34,9 +34,9 @@ final class OwnStops {
   }
 
   /**
-   * Lifts a message and all that belong to it. Each needs its own lifting, because older nodes end
-   * a STOP on nothing else. The original STOP, or the current version of a keep-out, is lifted
-   * last, so that an interruption leaves it in effect. Only its lifting raises an alarm.
+   * Lifts a message and all that belong to it. Each needs its own lifting, because the urgent
+   * profile ends a STOP on nothing else. The original STOP, or the current version of a keep-out,
+   * is lifted last, so that an interruption leaves it in effect. Only its lifting raises an alarm.
    */
   Reply lift(String messageId) {
     return withOwnStop(

@@ -26,10 +26,7 @@ public final class UnadvisedAlerts {
     return alert.trackIds().anyMatch(id -> scene.slowPositionAge(id).isPresent());
   }
 
-  /**
-   * Returns one item without a manoeuvre for an open alert, and none for another. Clients of
-   * earlier releases show its caution too, instead of reporting that no manoeuvre was found.
-   */
+  /** Returns one item without a manoeuvre for an open alert, and none for another. */
   static List<AlertViews.Coordinated> cautionsFor(
       Danger alert, Scene scene, Map<String, Track> tracks) {
     if (!alert.isOpen()) {

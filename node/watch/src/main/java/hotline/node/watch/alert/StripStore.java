@@ -15,8 +15,7 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the strips and the log of releases, in tables that earlier releases ignore. One thread
- * writes, and any thread may read the log.
+ * Stores the strips and the log of releases. One thread writes, and any thread may read the log.
  */
 final class StripStore {
   static final List<String> SCHEMA =

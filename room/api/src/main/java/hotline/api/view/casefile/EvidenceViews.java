@@ -75,7 +75,7 @@ public final class EvidenceViews {
     TOO_LARGE,
     /** This node does not store the file, or its copy is damaged. */
     NOT_STORED,
-    /** The other node does not know the call, as releases up to 0.7.0 do not. */
+    /** The other node does not know the call. */
     UNSUPPORTED,
     REFUSED,
     /** An officer of this party has stopped the transfer. */

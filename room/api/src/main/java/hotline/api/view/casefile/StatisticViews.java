@@ -45,8 +45,7 @@ public final class StatisticViews {
    *     requires
    * @param missedChecks line checks that were not answered within the interval in the terms
    * @param breachesClaimed breach claims against this party, including those since withdrawn
-   * @param flown how many of the flights were activated, and what became of their conflicts; null
-   *     if the node runs release 0.9.0 or earlier
+   * @param flown how many of the flights were activated, and what became of their conflicts
    */
   public record WeekCount(
       String week,
@@ -60,7 +59,7 @@ public final class StatisticViews {
       long breachesAccepted,
       long breachesDisputed,
       long breachesWithdrawn,
-      @Nullable FlightOutcomes flown) {}
+      FlightOutcomes flown) {}
 
   /**
    * What became of one party's flights of one week. Each pair of conflicting flights counts once,

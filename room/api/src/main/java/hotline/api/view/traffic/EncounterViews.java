@@ -145,7 +145,7 @@ public final class EncounterViews {
    * @param watchedS for how long a feed was working, in the time of the traffic
    * @param alerts the number of encounters that can be marked as a nuisance
    * @param unacknowledged the number of encounters that sounded and were never acknowledged
-   * @param missed the number of the backstop's findings; null from a node of release 0.7.0
+   * @param missed the number of the backstop's findings
    */
   public record EncounterTotals(
       long encounters,
@@ -155,7 +155,7 @@ public final class EncounterViews {
       long alerts,
       long nuisances,
       long unacknowledged,
-      @Nullable Long missed,
+      long missed,
       EncounterTimes warning,
       EncounterTimes acknowledgement) {
     /** Returns the alarms for each hour of traffic, or a dash if too little has been watched. */
@@ -180,7 +180,7 @@ public final class EncounterViews {
   /**
    * One page of the selected encounters, with the totals and the largest clusters of all of them.
    *
-   * @param periods the watched time in equal periods; null from a node of release 0.6.0
+   * @param periods the watched time in equal periods
    * @param incompleteUntil until when encounters of the period were lost, to a full log or a
    *     damaged file; null if none was
    * @param tracksSince the time of the oldest tracks that can be replayed; null if there are none
@@ -189,7 +189,7 @@ public final class EncounterViews {
       Instant from,
       Instant to,
       EncounterTotals totals,
-      @Nullable List<EncounterPeriod> periods,
+      List<EncounterPeriod> periods,
       List<EncounterCluster> clusters,
       List<LoggedEncounter> encounters,
       @Nullable Instant incompleteUntil,

@@ -125,7 +125,8 @@ public final class PositionViews {
    * @param closestApproach when the aircraft are predicted to be closest; null unless they converge
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    * @param formation the same id for all reported aircraft that fly together; otherwise null
-   * @param occurrence how the to-do list knows it; null from a node of an earlier release
+   * @param occurrence how the to-do list knows it; null in the history that an earlier release
+   *     stored
    * @param call the advised manoeuvre as a radio call; null if there is none
    */
   public record ReportedAlert(

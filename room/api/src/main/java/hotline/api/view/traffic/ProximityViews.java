@@ -32,7 +32,7 @@ public final class ProximityViews {
    * @param contactLost null unless the warning is {@code PAST} because sight of an intruder was
    *     lost
    * @param keepOut whether the volume is a keep-out; {@code entity} is then the id of its message
-   * @param occurrence how the to-do list knows it; null from a node of an earlier release
+   * @param occurrence how the to-do list knows it
    * @param line the title of the agreed line that this party's flight crosses undeclared; null for
    *     a volume
    * @param strangers whether the warning is about other aircraft in this party's keep-out

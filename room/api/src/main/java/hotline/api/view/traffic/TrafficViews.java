@@ -23,8 +23,7 @@ public final class TrafficViews {
    * @param offClock the number of reports with an implausible timestamp, for which the arrival time
    *     was used
    * @param trouble its current problem, if any
-   * @param lostAfterMs how long a track of this feed may be silent before it is lost; nodes of
-   *     earlier releases omit it
+   * @param lostAfterMs how long a track of this feed may be silent before it is lost
    * @param delayMs how old its reports are on arrival, if they are late or may be; null if they are
    *     timely, or if the source's clock is known to be wrong
    */
@@ -131,7 +130,8 @@ public final class TrafficViews {
    * @param contactLost null unless the alert is {@code PAST} because sight of an aircraft was lost
    * @param joinable the id of the aircraft that an officer may want to make a member of the other's
    *     flight, because that one is this party's and they move alike; otherwise null
-   * @param occurrence how the to-do list knows it; null from a node of an earlier release
+   * @param occurrence how the to-do list knows it; null in the history that an earlier release
+   *     stored
    */
   public record Alert(
       long number,
