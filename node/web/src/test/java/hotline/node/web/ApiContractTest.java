@@ -154,7 +154,6 @@ class ApiContractTest {
               "flightEvents",
               "readTrack",
               "sealedTrack",
-              "releaseRequiredByTracks",
               "loggedAlert",
               "readLineFile",
               "recentAlarms",
