@@ -134,7 +134,8 @@ class MovedStaysTest {
             null);
     var _ =
         planner.declareFlight(
-            line.south(), NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build());
+            line.south(),
+            NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build());
     planner.awaitConflicts(1);
     assertSucceeded(line.south().submit(new PlanRequest.Resolve(false, true)));
     Plan plan = planner.awaitPlannerFinished(line.south());
