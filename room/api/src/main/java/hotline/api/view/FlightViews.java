@@ -190,10 +190,10 @@ public final class FlightViews {
       @Nullable String messageId,
       boolean toBeAnsweredHere,
       @Nullable String counterMessageId,
-      boolean unresolvable,
+      Boolean unresolvable,
       @Nullable SeparationMinima minima,
-      boolean marginsOnly,
-      boolean quiet,
+      Boolean marginsOnly,
+      Boolean quiet,
       @Nullable Arrangement arrangement,
       @Nullable Arrangement proposal,
       List<ConflictPeriod> meetings) {

@@ -45,7 +45,7 @@ public final class AlertViews {
       List<Event> life,
       List<Coordinated> coordinated,
       @Nullable SeparationMinima minima,
-      boolean adviceOff) {}
+      Boolean adviceOff) {}
 
   /**
    * The advice for one aircraft that is safe whether or not the other aircraft follows its own.

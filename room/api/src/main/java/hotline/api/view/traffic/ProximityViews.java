@@ -55,12 +55,12 @@ public final class ProximityViews {
       AlertAlarm alarm,
       @Nullable Instant accepted,
       @Nullable String acceptedBy,
-      boolean quiet,
+      Boolean quiet,
       @Nullable ContactLoss contactLost,
-      boolean keepOut,
+      Boolean keepOut,
       @Nullable DangerOccurrence occurrence,
       @Nullable String line,
-      boolean strangers,
+      Boolean strangers,
       @Nullable Sentence keepOutName) {}
 
   /**
