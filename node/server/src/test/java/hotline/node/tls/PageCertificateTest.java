@@ -70,7 +70,7 @@ class PageCertificateTest {
                 party = 'north'
                 tls = true
                 peer-listen = '127.0.0.1:8501'
-                addresses = ['desk.hotline.example']
+                addresses = ['desk.hotline.example', '127.0.0.2']
                 certificate = 'chain.pem'
                 certificate-key = 'key.pem'
                 """)
@@ -81,7 +81,13 @@ class PageCertificateTest {
   /** Connects as the command line does, and returns the certificates that the port presents. */
   private Certificate[] presentedChain(NodeTls.TlsPort port, String requestedName)
       throws IOException {
-    InetAddress loopback = InetAddress.getLoopbackAddress();
+    return presentedChain(port, requestedName, "127.0.0.1", "127.0.0.1");
+  }
+
+  private Certificate[] presentedChain(
+      NodeTls.TlsPort port, String requestedName, String clientAddress, String serverAddress)
+      throws IOException {
+    InetAddress loopback = InetAddress.ofLiteral(serverAddress);
     HttpListener listener =
         HttpListener.of(
             new InetSocketAddress(loopback, 0),
@@ -96,7 +102,7 @@ class PageCertificateTest {
         (SSLSocket)
             ClientTls.contextTrustingOwnNode(data)
                 .getSocketFactory()
-                .createSocket(loopback, listener.port())) {
+                .createSocket(loopback, listener.port(), InetAddress.ofLiteral(clientAddress), 0)) {
       SSLParameters parameters = socket.getSSLParameters();
       parameters.setServerNames(
           requestedName.isEmpty() ? List.of() : List.of(new SNIHostName(requestedName)));
@@ -127,6 +133,16 @@ class PageCertificateTest {
         .containsExactly(issued, organisation.certificate());
     assertThat(presentedChain(tls.newWebPort(), "a.desk.hotline.example")).containsExactly(own);
     assertThat(presentedChain(tls.newWebPort(), "")).containsExactly(own);
+  }
+
+  @GateTest
+  @Test
+  void withoutANameItIsChosenByTheAddressThatWasCalled() throws IOException {
+    X509Certificate issued = issue("127.0.0.2", -1, 89);
+    NodeTls tls = open();
+    X509Certificate own = TlsFiles.readCertificate(data.resolve("tls/node.pem"));
+    assertThat(presentedChain(tls.newWebPort(), "", "127.0.0.1", "127.0.0.2")).startsWith(issued);
+    assertThat(presentedChain(tls.newWebPort(), "", "127.0.0.2", "127.0.0.1")).containsExactly(own);
   }
 
   @Test
