@@ -66,8 +66,8 @@
     <accp.version>2.5.0</accp.version>
     <errorprone.version>2.52.0</errorprone.version>
     <guava.version>33.8.0-jre</guava.version>
-    <helidon.version>4.5.0</helidon.version>
     <jackson.version>3.3.1</jackson.version>
+    <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
@@ -168,7 +168,7 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpg-jdk18on</artifactId><version>1.87</version></dependency>
 
       <!-- Node -->
-      <dependency><groupId>io.helidon</groupId><artifactId>helidon-bom</artifactId><version>${helidon.version}</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-bom</artifactId><version>${jetty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>tools.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>${ratis.version}</version></dependency>
       <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>${ratis.version}</version></dependency>

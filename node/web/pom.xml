@@ -20,9 +20,8 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-voice</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-oidc</artifactId></dependency>
-    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
-    <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-sse</artifactId></dependency>
-    <dependency><groupId>io.helidon.websocket</groupId><artifactId>helidon-websocket</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
+    <dependency><groupId>org.eclipse.jetty.websocket</groupId><artifactId>jetty-websocket-jetty-server</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -117,13 +117,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheWebPackageDependsOnHelidon() {
+  void onlyTheHttpLayerDependsOnJetty() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("hotline.node.web..")
+        .resideOutsideOfPackage("hotline.node.web.http")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("io.helidon..")
+        .resideInAPackage("org.eclipse.jetty..")
         .check(MAIN_CLASSES);
   }
 

@@ -34,7 +34,10 @@ public final class LogConfig extends ContextAwareBase implements Configurator {
     loggerContext.getLogger("org.apache.ratis").setLevel(Level.WARN);
     loggerContext.getLogger("org.apache.ratis.server.raftlog").setLevel(Level.ERROR);
     loggerContext.getLogger("org.apache.ratis.util.JmxRegister").setLevel(Level.ERROR);
-    loggerContext.getLogger("io.helidon").setLevel(Level.WARN);
+    // Any client could fill the log with Jetty's warnings, some of which quote the request. Only a
+    // failure to accept connections concerns the administrator.
+    loggerContext.getLogger("org.eclipse.jetty").setLevel(Level.ERROR);
+    loggerContext.getLogger("org.eclipse.jetty.server.AbstractConnector").setLevel(Level.WARN);
     loggerContext.getLogger("org.sqlite.SQLiteJDBCLoader").setLevel(Level.OFF);
 
     String format = System.getenv().getOrDefault("HOTLINE_LOG_FORMAT", "text");

@@ -79,24 +79,23 @@ class PageCertificateTest {
   }
 
   /** Connects as the command line does, and returns the certificates that the port presents. */
-  private Certificate[] presentedChain(NodeTls.TlsPort port, String requestedName)
-      throws IOException {
+  private Certificate[] presentedChain(TlsPort port, String requestedName) throws IOException {
     return presentedChain(port, requestedName, "127.0.0.1", "127.0.0.1");
   }
 
   private Certificate[] presentedChain(
-      NodeTls.TlsPort port, String requestedName, String clientAddress, String serverAddress)
+      TlsPort port, String requestedName, String clientAddress, String serverAddress)
       throws IOException {
     InetAddress loopback = InetAddress.ofLiteral(serverAddress);
     HttpListener listener =
         HttpListener.of(
             new InetSocketAddress(loopback, 0),
             "--listen",
-            port.context(),
+            port,
             port.connections(),
             Duration.ofSeconds(10),
             0,
-            (_, response) -> response.send());
+            _ -> {});
     listener.start();
     try (SSLSocket socket =
         (SSLSocket)
@@ -149,7 +148,7 @@ class PageCertificateTest {
   void renewalTakesEffectOnAnOpenPort() throws IOException {
     var _ = issue("127.0.0.1", -80, 10);
     NodeTls tls = open();
-    NodeTls.TlsPort port = tls.newWebPort();
+    TlsPort port = tls.newWebPort();
     PageCertificate certificate = tls.pageCertificate().orElseThrow();
     var _ = certificate.checkForRenewal();
     assertThat(warningText()).contains("renew it now");

@@ -58,6 +58,12 @@ final class TestTlsContexts {
     return withCertificate(keys, certificate);
   }
 
+  /** Returns a context that presents a certificate without holding its key. */
+  static SSLContext withCopiedCertificate(X509Certificate certificate)
+      throws IOException, GeneralSecurityException {
+    return withCertificate(Certificates.generateKeyPair(TlsNodePair.RANDOM), certificate);
+  }
+
   /** Returns a context with a self-signed certificate. */
   static SSLContext withSelfSignedCertificate(String party)
       throws IOException, GeneralSecurityException {

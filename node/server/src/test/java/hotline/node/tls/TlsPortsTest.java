@@ -11,10 +11,13 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -96,6 +99,34 @@ class TlsPortsTest {
     }
     assertThat(statusOn(connect(south, peerPort, TLS_1_3))).isEmpty();
     assertThat(line.hasWarning(NORTH, "tls-south-calls", "too many connections")).isTrue();
+  }
+
+  @Test
+  void copyOfAPartysCertificateDoesNotCountAsThatParty() throws Exception {
+    SSLSocket party = connect(south, peerPort, TLS_1_3);
+    assertThat(statusOn(party)).isEqualTo(OK);
+    SSLContext expired =
+        TestTlsContexts.withCertificate(
+            TestTlsContexts.loadAuthority(line.dataFolder(SOUTH)), SOUTH, -100, -1);
+    assertThat(statusOn(connect(expired, peerPort, TLS_1_3))).isEmpty();
+
+    var copy = (X509Certificate) party.getSession().getLocalCertificates()[0];
+    assertThat(statusOn(connect(TestTlsContexts.withCopiedCertificate(copy), peerPort, TLS_1_3)))
+        .isEmpty();
+    assertThat(line.hasWarning(NORTH, "tls-south-calls", "has expired"))
+        .as("only a connection that is admitted as South's clears the warning")
+        .isTrue();
+  }
+
+  @Test
+  void namesOutsideTheCertificateReachTheRoutes() throws Exception {
+    for (int port : List.of(webPort, peerPort)) {
+      SSLSocket socket = connect(south, port, TLS_1_3);
+      SSLParameters parameters = socket.getSSLParameters();
+      parameters.setServerNames(List.of(new SNIHostName("forwarded.example")));
+      socket.setSSLParameters(parameters);
+      assertThat(statusOn(socket)).isEqualTo(OK);
+    }
   }
 
   private SSLSocket connect(SSLContext context, int port, String protocol) throws IOException {

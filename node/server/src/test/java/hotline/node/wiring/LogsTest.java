@@ -48,7 +48,7 @@ class LogsTest {
     root.addAppender(appender);
     try {
       LoggerFactory.getLogger("org.apache.ratis.Any").warn("by SLF4J");
-      System.getLogger("io.helidon.Any").log(System.Logger.Level.WARNING, "by System.Logger");
+      System.getLogger("hotline.console.Any").log(System.Logger.Level.WARNING, "by System.Logger");
       java.util.logging.Logger.getLogger("io.grpc.Any").warning("by java.util.logging");
     } finally {
       root.detachAppender(appender);

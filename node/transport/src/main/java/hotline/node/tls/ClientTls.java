@@ -61,7 +61,7 @@ public final class ClientTls {
       }
       TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
       trust.init(store);
-      SSLContext context = SSLContext.getInstance(ServerContext.TLS_PROTOCOL);
+      SSLContext context = SSLContext.getInstance(NodeTls.TLS_PROTOCOL);
       context.init(null, trust.getTrustManagers(), null);
       return context;
     } catch (GeneralSecurityException e) {
@@ -94,7 +94,7 @@ public final class ClientTls {
       store.setKeyEntry("node", key, EMPTY_PASSWORD, new Certificate[] {certificate});
       KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
       keys.init(store, EMPTY_PASSWORD);
-      SSLContext context = SSLContext.getInstance(ServerContext.TLS_PROTOCOL);
+      SSLContext context = SSLContext.getInstance(NodeTls.TLS_PROTOCOL);
       context.init(
           keys.getKeyManagers(),
           new TrustManager[] {PeerTrustManager.forClientOfAnyParty(trust)},

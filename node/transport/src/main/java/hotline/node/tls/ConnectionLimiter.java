@@ -4,8 +4,6 @@ import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.net.SocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,8 +12,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -75,6 +73,7 @@ public final class ConnectionLimiter implements Closeable {
   public final class Connection {
     private final SocketChannel channel;
     private final InetSocketAddress clientAddress;
+    private final CompletableFuture<Boolean> cut = new CompletableFuture<>();
 
     /**
      * The user or party to which the connection belongs. The enclosing object's monitor guards it.
@@ -115,6 +114,30 @@ public final class ConnectionLimiter implements Closeable {
       }
     }
 
+    /**
+     * Assigns the connection to an authenticated party, or refuses it if the party has too many.
+     */
+    void assignToParty(String party) throws UntrustedException {
+      synchronized (ConnectionLimiter.this) {
+        long partyConnections =
+            openConnections.stream()
+                .filter(each -> each.channel.isOpen() && party.equals(each.owner))
+                .count();
+        if (partyConnections >= maxConnectionsPerParty) {
+          throw new UntrustedException(party, true, Sentence.of("tls.too-many-connections", party));
+        }
+        owner = party;
+      }
+    }
+
+    /**
+     * Runs an action once the limiter has closed the connection, or at once if it already has. The
+     * action must not block.
+     */
+    public void whenCut(Runnable action) {
+      var _ = cut.thenRun(action);
+    }
+
     private boolean isExpired() {
       Long end = deadlineNs;
       return end != null && nanoClock.getAsLong() - end >= 0;
@@ -126,6 +149,7 @@ public final class ConnectionLimiter implements Closeable {
       } catch (IOException e) {
         LOG.debug("a connection did not close cleanly", e);
       }
+      cut.complete(true);
     }
   }
 
@@ -198,28 +222,9 @@ public final class ConnectionLimiter implements Closeable {
     return Collections.max(groups, Comparator.comparingInt(List::size));
   }
 
-  /** Returns the connection from the given address, or empty if it has been closed. */
-  public synchronized Optional<Connection> findByClientAddress(
-      @Nullable SocketAddress clientAddress) {
-    return openConnections.stream()
-        .filter(each -> each.clientAddress.equals(clientAddress))
-        .findFirst();
-  }
-
-  /** Assigns a connection to an authenticated party, or refuses it if the party has too many. */
-  void admitPartyConnection(NodeName node, @Nullable Socket socket) throws UntrustedException {
-    String party = node.party();
-    synchronized (this) {
-      long partyConnections =
-          openConnections.stream()
-              .filter(each -> each.channel.isOpen() && Objects.equals(party, each.owner))
-              .count();
-      if (partyConnections >= maxConnectionsPerParty) {
-        throw new UntrustedException(party, true, Sentence.of("tls.too-many-connections", party));
-      }
-      findByClientAddress(socket == null ? null : socket.getRemoteSocketAddress())
-          .ifPresent(each -> each.setOwner(party));
-    }
+  /** Returns the connection of a registered channel, or empty if it has been evicted. */
+  public synchronized Optional<Connection> find(SocketChannel channel) {
+    return openConnections.stream().filter(each -> each.channel.equals(channel)).findFirst();
   }
 
   /** Closes the connections that have passed their time limit. */

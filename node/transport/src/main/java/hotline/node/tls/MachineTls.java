@@ -1,7 +1,6 @@
 package hotline.node.tls;
 
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -14,7 +13,6 @@ import java.time.InstantSource;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Provides mutual TLS between the machines of the host. A machine presents and accepts only machine
@@ -110,8 +108,7 @@ public final class MachineTls {
     }
 
     @Override
-    void verifyClientChain(X509Certificate[] chain, String authType, @Nullable Socket socket)
-        throws UntrustedException {
+    void verifyClientChain(X509Certificate[] chain, String authType) throws UntrustedException {
       verifyMachineChain(chain, authType, PartyTrust.PeerRole.CLIENT);
     }
 

@@ -17,8 +17,8 @@ abstract class NamedTrustManager extends X509ExtendedTrustManager {
   abstract void verifyServerChain(X509Certificate[] chain, String authType)
       throws UntrustedException;
 
-  /** Verifies a client's certificate chain. The socket is null if it is unknown. */
-  abstract void verifyClientChain(X509Certificate[] chain, String authType, @Nullable Socket socket)
+  /** Verifies a client's certificate chain. */
+  abstract void verifyClientChain(X509Certificate[] chain, String authType)
       throws UntrustedException;
 
   @Override
@@ -43,20 +43,20 @@ abstract class NamedTrustManager extends X509ExtendedTrustManager {
   @Override
   public final void checkClientTrusted(X509Certificate[] chain, String authType)
       throws UntrustedException {
-    verifyClientChain(chain, authType, null);
+    verifyClientChain(chain, authType);
   }
 
   @Override
   public final void checkClientTrusted(
       X509Certificate[] chain, String authType, @Nullable Socket socket) throws UntrustedException {
-    verifyClientChain(chain, authType, socket);
+    verifyClientChain(chain, authType);
   }
 
   @Override
   public final void checkClientTrusted(
       X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
       throws UntrustedException {
-    verifyClientChain(chain, authType, null);
+    verifyClientChain(chain, authType);
   }
 
   @Override

@@ -9,7 +9,6 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -35,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * for the peer port and the pages. This class is thread-safe.
  */
 public final class NodeTls implements PeerTls {
+  /** The only TLS protocol version that a node uses. */
+  static final String TLS_PROTOCOL = "TLSv1.3";
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
 
   private static final int CONNECTIONS_PER_PARTY_MAX = 48;
@@ -192,41 +194,30 @@ public final class NodeTls implements PeerTls {
         party, (_, cached) -> cached.context().equals(context) ? null : cached);
   }
 
-  /**
-   * The TLS configuration of a listening port.
-   *
-   * @param connections must be notified of every connection, and closed with the port
-   */
-  public record TlsPort(SSLContext context, ConnectionLimiter connections) {}
-
-  /** Returns the configuration of the port for other parties' nodes. */
+  /** Returns the TLS of the port for other parties' nodes. */
   public TlsPort newPeerPort() throws IOException {
-    return newPort(new ConnectionLimiter(CONNECTIONS_PER_PARTY_MAX), true);
+    SSLContext context = newServerContext(new IdentityKeyManager(identity));
+    context.getServerSessionContext().setSessionTimeout(TICKETLESS_SESSION_TIMEOUT_SECONDS);
+    return new TlsPort(context, new ConnectionLimiter(CONNECTIONS_PER_PARTY_MAX), this::admit);
   }
 
-  /** Returns the configuration of the port for this party's browsers and systems. */
+  /** Returns the TLS of the port for this party's browsers and systems. */
   public TlsPort newWebPort() throws IOException {
-    return newPort(new ConnectionLimiter(), false);
+    KeyManager keys =
+        pageCertificate == null
+            ? new IdentityKeyManager(identity)
+            : new PageKeyManager(identity, pageCertificate);
+    return new TlsPort(newServerContext(keys), new ConnectionLimiter(), null);
   }
 
-  private TlsPort newPort(ConnectionLimiter connections, boolean requiresClientCertificate)
-      throws IOException {
-    SSLContext base =
-        newSslContext(
-            requiresClientCertificate || pageCertificate == null
-                ? new IdentityKeyManager(identity)
-                : new PageKeyManager(identity, pageCertificate),
-            PeerTrustManager.forServer(trust, new IncomingHandshakeListener(connections)));
-    if (requiresClientCertificate) {
-      base.getServerSessionContext().setSessionTimeout(TICKETLESS_SESSION_TIMEOUT_SECONDS);
-    }
-    return new TlsPort(new ServerContext(base, requiresClientCertificate), connections);
+  private SSLContext newServerContext(KeyManager keys) throws IOException {
+    return newSslContext(keys, PeerTrustManager.forServer(trust, this::reportRefusal));
   }
 
   private static SSLContext newSslContext(KeyManager keys, TrustManager manager)
       throws IOException {
     try {
-      SSLContext context = SSLContext.getInstance(ServerContext.TLS_PROTOCOL);
+      SSLContext context = SSLContext.getInstance(TLS_PROTOCOL);
       context.init(new KeyManager[] {keys}, new TrustManager[] {manager}, null);
       return context;
     } catch (GeneralSecurityException e) {
@@ -252,34 +243,28 @@ public final class NodeTls implements PeerTls {
     warnings.clear(WarningKind.TLS_FAILED.about(party));
   }
 
-  /**
-   * Handles incoming handshakes. Refusing a known party raises a warning; refusing anyone else is
-   * only logged.
-   */
-  private final class IncomingHandshakeListener implements PeerTrustManager.ClientListener {
-    private final ConnectionLimiter connections;
-
-    private IncomingHandshakeListener(ConnectionLimiter connections) {
-      this.connections = connections;
-    }
-
-    @Override
-    public void onVerified(NodeName node, @Nullable Socket socket) throws UntrustedException {
-      connections.admitPartyConnection(node, socket);
+  private void admit(X509Certificate certificate, ConnectionLimiter.Connection connection)
+      throws UntrustedException {
+    try {
+      NodeName node = verifyCaller(certificate);
+      connection.assignToParty(node.party());
       warnings.clear(WarningKind.TLS_CALL_REFUSED.about(node.party()));
+    } catch (UntrustedException e) {
+      reportRefusal(e);
+      throw e;
     }
+  }
 
-    @Override
-    public void onRefused(UntrustedException failure) {
-      if (failure.isIssuedByPartyAuthority()) {
-        warnings.raise(
-            WarningKind.TLS_CALL_REFUSED.about(failure.party()),
-            Sentence.of("tls.call-refused", failure.sentence()));
-      } else if (refusalLogRateLimit.tryAcquire("")) {
-        LOG.atWarn()
-            .addKeyValue("party", failure.party())
-            .log("a caller was refused: {}", failure.getMessage());
-      }
+  /** Raises a warning if a known party was refused. The refusal of anyone else is only logged. */
+  private void reportRefusal(UntrustedException failure) {
+    if (failure.isIssuedByPartyAuthority()) {
+      warnings.raise(
+          WarningKind.TLS_CALL_REFUSED.about(failure.party()),
+          Sentence.of("tls.call-refused", failure.sentence()));
+    } else if (refusalLogRateLimit.tryAcquire("")) {
+      LOG.atWarn()
+          .addKeyValue("party", failure.party())
+          .log("a caller was refused: {}", failure.getMessage());
     }
   }
 }

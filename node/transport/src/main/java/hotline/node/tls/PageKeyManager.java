@@ -1,13 +1,12 @@
 package hotline.node.tls;
 
-import java.net.Socket;
 import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,26 +31,26 @@ final class PageKeyManager extends IdentityKeyManager {
   }
 
   @Override
-  public @Nullable String chooseServerAlias(
-      String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
+  public @Nullable String chooseEngineServerAlias(
+      String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
     PageCredential credential = certificate.current();
-    if (socket instanceof SSLSocket secured && credential.covers(requestedHost(secured))) {
+    if (engine != null && credential.covers(requestedHost(engine))) {
       CHOSEN.set(credential);
       return keyType.equals(credential.key().getAlgorithm()) ? ALIAS : null;
     }
-    return super.chooseServerAlias(keyType, issuers, socket);
+    return super.chooseEngineServerAlias(keyType, issuers, engine);
   }
 
   /** Returns the name that the client sent by SNI, or else the address to which it connected. */
-  private static String requestedHost(SSLSocket socket) {
+  private static String requestedHost(SSLEngine engine) {
     Optional<String> name =
-        socket.getHandshakeSession() instanceof ExtendedSSLSession session
+        engine.getHandshakeSession() instanceof ExtendedSSLSession session
             ? session.getRequestedServerNames().stream()
                 .filter(SNIHostName.class::isInstance)
                 .map(each -> ((SNIHostName) each).getAsciiName())
                 .findFirst()
             : Optional.empty();
-    return name.orElseGet(() -> socket.getLocalAddress().getHostAddress());
+    return name.orElseGet(() -> TlsPort.localAddressOf(engine));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package hotline.node.tls;
 
-import java.net.Socket;
 import java.security.cert.X509Certificate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,30 +18,20 @@ final class PeerTrustManager extends NamedTrustManager {
 
   private final PartyTrust trust;
   private final @Nullable String serverParty;
-  private final ClientListener clientListener;
-
-  /** Receives the result of verifying each client's certificate. */
-  interface ClientListener {
-    /**
-     * Reports a client whose certificate has been verified. The listener may still refuse the
-     * client by throwing an exception, for example if it has too many connections.
-     */
-    void onVerified(NodeName node, @Nullable Socket socket) throws UntrustedException;
-
-    /** Reports a client that was refused. */
-    void onRefused(UntrustedException failure);
-  }
+  private final Consumer<UntrustedException> onClientRefused;
 
   private PeerTrustManager(
-      PartyTrust trust, @Nullable String serverParty, ClientListener clientListener) {
+      PartyTrust trust,
+      @Nullable String serverParty,
+      Consumer<UntrustedException> onClientRefused) {
     this.trust = trust;
     this.serverParty = serverParty;
-    this.clientListener = clientListener;
+    this.onClientRefused = onClientRefused;
   }
 
   /** Returns a trust manager for connecting to the given party. */
   static PeerTrustManager forClient(PartyTrust trust, String party) {
-    return new PeerTrustManager(trust, party, new RejectAllClients());
+    return new PeerTrustManager(trust, party, _ -> {});
   }
 
   /** Returns a trust manager for connecting to any known party. */
@@ -50,19 +40,9 @@ final class PeerTrustManager extends NamedTrustManager {
   }
 
   /** Returns a trust manager for accepting connections. */
-  static PeerTrustManager forServer(PartyTrust trust, ClientListener clientListener) {
-    return new PeerTrustManager(trust, null, clientListener);
-  }
-
-  private static final class RejectAllClients implements ClientListener {
-    @Override
-    public void onVerified(NodeName node, @Nullable Socket socket) throws UntrustedException {
-      throw new UntrustedException(
-          node.party(), true, "This TLS context does not accept incoming connections.");
-    }
-
-    @Override
-    public void onRefused(UntrustedException failure) {}
+  static PeerTrustManager forServer(
+      PartyTrust trust, Consumer<UntrustedException> onClientRefused) {
+    return new PeerTrustManager(trust, null, onClientRefused);
   }
 
   @Override
@@ -79,12 +59,15 @@ final class PeerTrustManager extends NamedTrustManager {
   }
 
   @Override
-  void verifyClientChain(X509Certificate[] chain, String authType, @Nullable Socket socket)
-      throws UntrustedException {
+  void verifyClientChain(X509Certificate[] chain, String authType) throws UntrustedException {
+    if (serverParty != null) {
+      throw new UntrustedException(
+          "", false, "This TLS context does not accept incoming connections.");
+    }
     try {
-      clientListener.onVerified(trust.verifyClient(chain, authType), socket);
+      var _ = trust.verifyClient(chain, authType);
     } catch (UntrustedException e) {
-      clientListener.onRefused(e);
+      onClientRefused.accept(e);
       throw e;
     }
   }

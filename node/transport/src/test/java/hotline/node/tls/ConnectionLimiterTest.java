@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests which connections a listener evicts when it is full, and when it closes overdue ones. */
 class ConnectionLimiterTest {
-  private static final NodeName SOUTH_NODE = new NodeName("south", "a");
   private static final Duration CONNECTION_TIMEOUT = Duration.ofHours(1);
 
   private long nowNs;
@@ -51,8 +49,7 @@ class ConnectionLimiterTest {
     SocketChannel next = listener.accept();
     acceptedChannels.add(next);
     limiter.register(next);
-    ConnectionLimiter.Connection connection =
-        limiter.findByClientAddress(next.getRemoteAddress()).orElseThrow();
+    ConnectionLimiter.Connection connection = limiter.find(next).orElseThrow();
     connection.clearTimeout();
     return connection;
   }
@@ -93,18 +90,14 @@ class ConnectionLimiterTest {
 
   @Test
   void connectionsPerPartyAreLimited() throws Exception {
-    for (int i = 0; i < 3; i++) {
-      var _ = connect();
-    }
-    limiter.admitPartyConnection(SOUTH_NODE, acceptedChannels.get(0).socket());
-    limiter.admitPartyConnection(SOUTH_NODE, acceptedChannels.get(1).socket());
-    Socket third = acceptedChannels.get(2).socket();
-    assertThatThrownBy(() -> limiter.admitPartyConnection(SOUTH_NODE, third))
+    connect().assignToParty("south");
+    connect().assignToParty("south");
+    ConnectionLimiter.Connection third = connect();
+    assertThatThrownBy(() -> third.assignToParty("south"))
         .hasMessageContaining("too many connections");
-    limiter.admitPartyConnection(new NodeName("east", "a"), third);
+    third.assignToParty("east");
     acceptedChannels.get(0).close();
-    var _ = connect();
-    limiter.admitPartyConnection(SOUTH_NODE, acceptedChannels.get(3).socket());
+    connect().assignToParty("south");
   }
 
   @Test

@@ -28,12 +28,12 @@ import hotline.node.web.auth.TokenProof;
 import hotline.node.web.auth.VisitorLookup;
 import hotline.node.web.http.BodyReader;
 import hotline.node.web.http.EventStreams;
+import hotline.node.web.http.Exchange;
 import hotline.node.web.http.HostNames;
 import hotline.node.web.http.HttpAdapter;
 import hotline.node.web.http.HttpListener;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.RenderLimiter;
-import hotline.node.web.http.RequestReader;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.ServerConfig;
 import hotline.node.web.http.WebRequest;
@@ -49,8 +49,6 @@ import hotline.node.web.routes.PeerCallLimiter;
 import hotline.node.web.routes.PeerRoutes;
 import hotline.node.web.routes.SignInRoutes;
 import hotline.node.web.routes.VoiceSockets;
-import io.helidon.webserver.http.ServerRequest;
-import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
@@ -61,16 +59,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves {@code /line/v1} and the pages. Without TLS, on loopback, it can also serve {@code
  * /peer/v1}, which {@link PeerServer} serves otherwise.
  */
 public final class LineServer implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(LineServer.class);
-
   private final Sessions sessions;
   private final AccessGuard accessGuard;
   private final ApiAuthenticator apiAuthenticator;
@@ -146,11 +140,11 @@ public final class LineServer implements AutoCloseable {
         HttpListener.of(
             address,
             "--listen",
-            tlsSettings == null ? null : tlsSettings.tlsPort().context(),
+            tlsSettings == null ? null : tlsSettings.tlsPort(),
             connections,
             settings.bodyTimeout(),
             BodyReader.EVIDENCE_FILE_BYTES_MAX + 1L,
-            this::handle);
+            exchange -> HttpAdapter.handle(exchange, () -> handle(exchange)));
   }
 
   /** Starts a server without single sign-on or map layers. */
@@ -196,29 +190,23 @@ public final class LineServer implements AutoCloseable {
     return "hotline-" + settings.party() + "-" + settings.node() + "-" + token.fingerprint();
   }
 
-  private void handle(ServerRequest request, ServerResponse response) {
-    HttpAdapter.handle(
-        request,
-        response,
-        serverRequest -> {
-          WebRequest incoming =
-              HttpAdapter.toWebRequest(serverRequest).resolveClient(trustedProxies);
-          Optional<WebResponse> monitoringResponse = monitoringRoutes.handle(incoming);
-          if (monitoringResponse.isPresent()) {
-            return monitoringResponse;
-          }
-          accessGuard.requireKnownHost(incoming);
-          connectionOwner(incoming).ifPresent(RequestReader.current()::setOwner);
-          if (isEventStream(incoming)) {
-            streamEvents(incoming, response);
-            return Optional.empty();
-          }
-          if (VoiceSockets.matches(incoming)) {
-            voiceSockets.serve(incoming);
-            return Optional.empty();
-          }
-          return Optional.of(dispatch(incoming));
-        });
+  private Optional<WebResponse> handle(Exchange exchange) {
+    WebRequest incoming = exchange.toWebRequest().resolveClient(trustedProxies);
+    Optional<WebResponse> monitoringResponse = monitoringRoutes.handle(incoming);
+    if (monitoringResponse.isPresent()) {
+      return monitoringResponse;
+    }
+    accessGuard.requireKnownHost(incoming);
+    connectionOwner(incoming).ifPresent(exchange::setOwner);
+    if (isEventStream(incoming)) {
+      streamEvents(incoming, exchange);
+      return Optional.empty();
+    }
+    if (VoiceSockets.matches(incoming)) {
+      voiceSockets.serve(incoming, exchange);
+      return Optional.empty();
+    }
+    return Optional.of(dispatch(incoming));
   }
 
   /** Returns the connection's owner: an account, a browser session, or the holders of a token. */
@@ -368,7 +356,7 @@ public final class LineServer implements AutoCloseable {
         && (request.path().equals("/events") || request.path().equals("/line/v1/events"));
   }
 
-  private void streamEvents(WebRequest request, ServerResponse response) {
+  private void streamEvents(WebRequest request, Exchange exchange) {
     Object user = connectionOwner(request).orElse("");
     EventStreams.Subscriber subscriber;
     if (request.path().equals("/events")) {
@@ -388,19 +376,7 @@ public final class LineServer implements AutoCloseable {
           new EventStreams.Subscriber(user, mayAcknowledge, () -> isStillAuthorised(request), null);
     }
     long next = EventStreams.firstIndexToSend(request.header().apply("Last-Event-ID"));
-    HttpAdapter.addCommonHeaders(response);
-    // Without this header, nginx would hold back alarms until its buffer is full.
-    response.header("X-Accel-Buffering", "no");
-    try {
-      eventStreams.streamEvents(response, next, subscriber);
-    } catch (RuntimeException e) {
-      if (!response.isSent()) {
-        throw e;
-      }
-      LOG.debug("an event stream's client disconnected", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    eventStreams.streamEvents(exchange, next, subscriber);
   }
 
   private boolean isStillAuthorised(WebRequest request) {

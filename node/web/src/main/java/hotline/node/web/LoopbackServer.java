@@ -38,11 +38,8 @@ public final class LoopbackServer implements AutoCloseable {
             connections,
             REQUEST_TIMEOUT,
             BODY_BYTES_MAX,
-            (request, response) ->
-                HttpAdapter.handle(
-                    request,
-                    response,
-                    each -> Optional.of(handle(HttpAdapter.toWebRequest(each)))));
+            exchange ->
+                HttpAdapter.handle(exchange, () -> Optional.of(handle(exchange.toWebRequest()))));
   }
 
   /** Starts a server that passes each request to {@code handler}, on a thread of its own. */

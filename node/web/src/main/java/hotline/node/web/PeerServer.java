@@ -5,22 +5,21 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerRole;
 import hotline.node.reverse.ReverseChannels;
 import hotline.node.tls.NodeTls;
+import hotline.node.tls.TlsPort;
 import hotline.node.tls.UntrustedException;
 import hotline.node.web.http.BodyReader;
+import hotline.node.web.http.Exchange;
 import hotline.node.web.http.HttpAdapter;
 import hotline.node.web.http.HttpListener;
 import hotline.node.web.http.Problem;
-import hotline.node.web.http.RequestReader;
 import hotline.node.web.http.Route;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
 import hotline.node.web.routes.PeerCallLimiter;
 import hotline.node.web.routes.PeerRoutes;
 import hotline.node.web.routes.ReverseRoutes;
-import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.function.Function;
@@ -38,7 +37,7 @@ public final class PeerServer implements AutoCloseable {
   private final @Nullable ReverseRoutes reverseRoutes;
   private final NodeTls tls;
   private final Function<String, PeerRole> roles;
-  private final NodeTls.TlsPort tlsPort;
+  private final TlsPort tlsPort;
   private final HttpListener listener;
 
   private PeerServer(
@@ -59,11 +58,11 @@ public final class PeerServer implements AutoCloseable {
         HttpListener.of(
             address,
             "--peer-listen",
-            tlsPort.context(),
+            tlsPort,
             tlsPort.connections(),
             REQUEST_TIMEOUT,
             BODY_BYTES_MAX,
-            (request, response) -> HttpAdapter.handlePeerRequest(request, response, this::handle));
+            exchange -> HttpAdapter.handlePeerRequest(exchange, () -> handle(exchange)));
   }
 
   /**
@@ -108,11 +107,11 @@ public final class PeerServer implements AutoCloseable {
    * because it may expire or be replaced while the connection is open. If the check fails, the
    * connection is closed, so that the caller reconnects with its new certificate.
    */
-  private WebResponse handle(ServerRequest request) {
-    WebRequest incoming = HttpAdapter.toWebRequest(request);
+  private WebResponse handle(Exchange exchange) {
+    WebRequest incoming = exchange.toWebRequest();
     String party;
     try {
-      party = tls.verifyCaller(clientCertificate(request)).party();
+      party = tls.verifyCaller(clientCertificate(exchange)).party();
     } catch (UntrustedException e) {
       // Read the body first, because closing with unread data could discard the response.
       byte[] _ = BodyReader.read(incoming, BODY_BYTES_MAX);
@@ -120,31 +119,30 @@ public final class PeerServer implements AutoCloseable {
               Problem.of(401, RefusalCodes.CERTIFICATE, String.valueOf(e.getMessage())))
           .withHeader("Connection", "close");
     }
-    RequestReader.current().allowSlowLink();
+    exchange.allowSlowLink();
     return PeerRoutes.peerApiPath(incoming)
         .map(subPath ->
             reverseRoutes == null
                 ? routes.handle(party, roles.apply(party), incoming, subPath)
                 : reverseRoutes.handle(
-                    party, incoming, subPath, () -> verifyCallerCertificate(request)))
+                    party, incoming, subPath, () -> verifyCallerCertificate(exchange)))
         .orElseThrow(() -> Route.notFoundException("address"));
   }
 
-  private void verifyCallerCertificate(ServerRequest request) {
+  private void verifyCallerCertificate(Exchange exchange) {
     try {
-      var _ = tls.verifyCaller(clientCertificate(request));
+      var _ = tls.verifyCaller(clientCertificate(exchange));
     } catch (UntrustedException e) {
       throw Problem.newException(401, RefusalCodes.CERTIFICATE, String.valueOf(e.getMessage()));
     }
   }
 
-  private static X509Certificate clientCertificate(ServerRequest request) {
-    Certificate[] chain = request.remotePeer().tlsCertificates().orElse(new Certificate[0]);
-    if (chain.length == 0 || !(chain[0] instanceof X509Certificate certificate)) {
-      throw Problem.newException(
-          401, RefusalCodes.NO_CERTIFICATE, "Present the certificate of a party's node.");
-    }
-    return certificate;
+  private static X509Certificate clientCertificate(Exchange exchange) {
+    return exchange
+        .clientCertificate()
+        .orElseThrow(() ->
+            Problem.newException(
+                401, RefusalCodes.NO_CERTIFICATE, "Present the certificate of a party's node."));
   }
 
   /** Returns whether the port is open, or has been closed by an orderly stop. */

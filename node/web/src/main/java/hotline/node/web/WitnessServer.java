@@ -9,7 +9,6 @@ import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebResponse;
 import hotline.node.web.routes.PeerCallLimiter;
 import hotline.node.web.routes.PeerRoutes;
-import io.helidon.webserver.http.ServerRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,9 +35,8 @@ public final class WitnessServer implements AutoCloseable {
             connections,
             REQUEST_TIMEOUT,
             PeerEndpoints.Call.ADD_CHECKPOINT.bodyBytesMax() + 1L,
-            (request, response) ->
-                HttpAdapter.handle(
-                    request, response, serverRequest -> Optional.of(handle(serverRequest))));
+            exchange ->
+                HttpAdapter.handle(exchange, () -> Optional.of(handle(exchange.toWebRequest()))));
   }
 
   /**
@@ -59,8 +57,7 @@ public final class WitnessServer implements AutoCloseable {
     return server;
   }
 
-  private WebResponse handle(ServerRequest request) {
-    WebRequest incoming = HttpAdapter.toWebRequest(request);
+  private WebResponse handle(WebRequest incoming) {
     return PeerRoutes.peerApiPath(incoming)
         .map(subPath -> routes.handle(incoming, subPath))
         .orElseThrow(() -> Route.notFoundException("address"));

@@ -104,6 +104,11 @@ class WebResourceLimitsTest {
     String chunked =
         formatRequestHead("POST /sign-in", FORM_CONTENT_TYPE_HEADER, "Transfer-Encoding: chunked");
     assertThat(web.sendRawAndReadUntilClosed(chunked + "0".repeat(120_000)))
+        .startsWith("HTTP/1.1 400");
+    assertThat(web.sendRawAndReadUntilClosed(chunked + "1;" + "x".repeat(120_000)))
+        .startsWith("HTTP/1.1 400");
+    // The form is within its limit, but its framing is 19 times as large.
+    assertThat(web.sendRawAndReadUntilClosed(chunked + "000000000000001\r\nx\r\n".repeat(4_000)))
         .startsWith("HTTP/1.1 413");
     assertThat(
             web.sendRawAndReadUntilClosed(

@@ -1,10 +1,8 @@
 package hotline.node.web.http;
 
 import hotline.api.RefusalCodes;
-import hotline.api.RefusedException;
 import hotline.line.evidence.bundle.BundleFiles;
 import hotline.node.base.RequestMemory;
-import io.helidon.http.RequestException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -89,15 +87,10 @@ public final class BodyReader {
     return all.array();
   }
 
-  /** Reads the next bytes, and translates the server's various exceptions into error responses. */
   private static byte[] readPiece(InputStream body, int maxBytes) {
     try {
       return body.readNBytes(maxBytes);
-    } catch (Problem.ProblemException | RefusedException e) {
-      throw e;
-    } catch (NumberFormatException | RequestException malformedChunk) {
-      throw Problem.malformedHttp(400).toException();
-    } catch (IOException | RuntimeException e) {
+    } catch (IOException e) {
       throw tooSlowException();
     }
   }

@@ -6,11 +6,10 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 /**
  * Provides enough carrier threads that a request with a STOP does not wait for other requests.
  *
- * <p>The HTTP server handles each connection on a virtual thread. By default, the JVM has one
- * carrier thread for each core, and never takes a carrier away from a virtual thread that is
- * computing. On two cores, two requests that render pages would therefore prevent the node from
- * even reading a third. With spare carriers, the operating system shares the cores among all of
- * them.
+ * <p>The HTTP server handles each request on a virtual thread. By default, the JVM has one carrier
+ * thread for each core, and never takes a carrier away from a virtual thread that is computing. On
+ * two cores, two requests that render pages would therefore prevent the node from even reading a
+ * third. With spare carriers, the operating system shares the cores among all of them.
  */
 final class CarrierThreads {
   /**

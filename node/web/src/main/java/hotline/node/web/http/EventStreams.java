@@ -4,10 +4,8 @@ import hotline.api.RefusalCodes;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.view.Views;
-import io.helidon.common.media.type.MediaTypes;
-import io.helidon.http.sse.SseEvent;
-import io.helidon.webserver.http.ServerResponse;
-import io.helidon.webserver.sse.SseSink;
+import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -16,6 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Streams changes as server-sent events:
@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  * #OTHER_USER_STREAMS_TOTAL_MAX} for all such users. This class is thread-safe.
  */
 public final class EventStreams {
+  private static final Logger LOG = LoggerFactory.getLogger(EventStreams.class);
   private static final int STREAMS_PER_OFFICER_MAX = 16;
   private static final int STREAMS_PER_OTHER_USER_MAX = 6;
   private static final int OTHER_USER_STREAMS_TOTAL_MAX = 32;
@@ -106,11 +107,14 @@ public final class EventStreams {
    * Sends events, beginning with the entry at index {@code firstEntryIndex}, until the subscriber
    * disconnects or loses access, or the node stops.
    */
-  public void streamEvents(ServerResponse response, long firstEntryIndex, Subscriber subscriber)
-      throws InterruptedException {
+  public void streamEvents(Exchange exchange, long firstEntryIndex, Subscriber subscriber) {
     acquireStreamSlot(subscriber);
     try {
-      sendEvents(response, firstEntryIndex, subscriber);
+      sendEvents(exchange, firstEntryIndex, subscriber);
+    } catch (IOException e) {
+      LOG.debug("an event stream's client disconnected", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     } finally {
       releaseStreamSlot(subscriber);
     }
@@ -144,67 +148,71 @@ public final class EventStreams {
     return count + change == 0 ? null : Integer.valueOf(count + change);
   }
 
-  private void sendEvents(ServerResponse response, long firstEntryIndex, Subscriber subscriber)
-      throws InterruptedException {
+  private void sendEvents(Exchange exchange, long firstEntryIndex, Subscriber subscriber)
+      throws IOException, InterruptedException {
     AlarmRenderer alarms =
         subscriber.alarms() == null ? null : new AlarmRenderer(line, subscriber.alarms());
     Duration recordTimeout = alarms == null ? CLIENT_RECORD_TIMEOUT : PAGE_RECORD_TIMEOUT;
     RecordEvents recordEvents = new RecordEvents(line, firstEntryIndex);
     // The first poll fixes where the entries begin, before the client learns that it is connected.
     var _ = recordEvents.poll(recordTimeout);
-    try (SseSink sink = response.sink(SseSink.TYPE)) {
-      long lastChangeCount = -1;
-      while (!closed && subscriber.isStillAuthorised().getAsBoolean()) {
-        boolean isBehind = lastChangeCount < 0 || recordEvents.hasMore();
-        long change = line.awaitChange(lastChangeCount, isBehind ? 0 : HEARTBEAT_INTERVAL_MS);
-        if (alarms != null && !sendAlarms(sink, alarms.render())) {
-          return;
-        }
-        do {
-          recordEvents.poll(recordTimeout).forEach(entry -> emit(sink, entry));
-        } while (alarms == null && recordEvents.hasMore() && !closed);
-        emit(sink, "change", Json.toJsonLine(new Change(change, recordEvents.nextIndex())));
-        recordEvents
-            .takeChangedExclusions()
-            .ifPresent(outside -> emit(sink, "outside", Json.toJsonLine(outside)));
-        if (alarms != null && change != lastChangeCount) {
-          alarms.pause(change);
-        }
-        lastChangeCount = change;
+    startStream(exchange);
+    long lastChangeCount = -1;
+    while (!closed && subscriber.isStillAuthorised().getAsBoolean()) {
+      boolean isBehind = lastChangeCount < 0 || recordEvents.hasMore();
+      long change = line.awaitChange(lastChangeCount, isBehind ? 0 : HEARTBEAT_INTERVAL_MS);
+      if (alarms != null && !sendAlarms(exchange, alarms.render())) {
+        return;
       }
+      do {
+        for (Views.Entry entry : recordEvents.poll(recordTimeout)) {
+          write(exchange, "id:" + entry.index() + "\n" + format("entry", entry));
+        }
+      } while (alarms == null && recordEvents.hasMore() && !closed);
+      write(
+          exchange,
+          format("change", new Change(change, recordEvents.nextIndex()))
+              + recordEvents
+                  .takeChangedExclusions()
+                  .map(each -> format("outside", each))
+                  .orElse(""));
+      // Jetty ends a chunk only when it begins the next, and some clients wait for a whole chunk.
+      // An empty line is not an event.
+      write(exchange, "\n");
+      if (alarms != null && change != lastChangeCount) {
+        alarms.pause(change);
+      }
+      lastChangeCount = change;
     }
   }
 
+  private static void startStream(Exchange exchange) throws IOException {
+    HttpAdapter.addCommonHeaders(exchange);
+    exchange.setHeader("Content-Type", "text/event-stream");
+    // Without this header, nginx would hold back alarms until its buffer is full.
+    exchange.setHeader("X-Accel-Buffering", "no");
+    exchange.startResponse(200, 0);
+    write(exchange, "");
+  }
+
   /** Sends the alarms, or returns false if the session has ended. */
-  private static boolean sendAlarms(SseSink sink, Optional<Pages.Response> renderedAlarms) {
-    renderedAlarms.ifPresent(alarms -> {
-      emit(sink, "alarms", Json.toJsonLine(new String(alarms.body(), StandardCharsets.UTF_8)));
-      alarms.afterSent().run();
-    });
-    return renderedAlarms.isPresent();
+  private static boolean sendAlarms(Exchange exchange, Optional<Pages.Response> alarms)
+      throws IOException {
+    if (alarms.isPresent()) {
+      write(exchange, format("alarms", new String(alarms.get().body(), StandardCharsets.UTF_8)));
+      alarms.get().afterSent().run();
+    }
+    return alarms.isPresent();
   }
 
-  private static void emit(SseSink sink, Views.Entry entry) {
-    emit(
-        sink,
-        SseEvent.builder()
-            .id(Long.toString(entry.index()))
-            .name("entry")
-            .mediaType(MediaTypes.TEXT_PLAIN)
-            .data(Json.toJsonLine(entry))
-            .build());
+  private static String format(String eventName, Object data) {
+    return "event:" + eventName + "\ndata:" + Json.toJsonLine(data) + "\n\n";
   }
 
-  private static void emit(SseSink sink, String name, String data) {
-    emit(sink, SseEvent.builder().name(name).mediaType(MediaTypes.TEXT_PLAIN).data(data).build());
-  }
-
-  /**
-   * Sends an event under the response timeout, so that a client that stops reading is disconnected.
-   */
-  private static void emit(SseSink sink, SseEvent event) {
-    RequestReader.current().startResponseTimeout(0);
-    sink.emit(event);
+  /** Sends text under the response timeout, so that a client that stops reading is disconnected. */
+  private static void write(Exchange exchange, String text) throws IOException {
+    exchange.startResponseTimeout(0);
+    exchange.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /**

@@ -1,81 +1,192 @@
 package hotline.node.web.http;
 
-import hotline.node.base.Loop;
-import hotline.node.base.Threads;
 import hotline.node.tls.ConnectionLimiter;
-import io.helidon.common.socket.SocketOptions;
-import io.helidon.common.tls.Tls;
-import io.helidon.http.DirectHandler;
-import io.helidon.http.DirectHandler.EventType;
-import io.helidon.http.HeaderNames;
-import io.helidon.http.ServerResponseHeaders;
-import io.helidon.http.Status;
-import io.helidon.webserver.WebServer;
-import io.helidon.webserver.WebServerConfig;
-import io.helidon.webserver.http.DirectHandlers;
-import io.helidon.webserver.http.Handler;
-import io.helidon.webserver.http1.Http1Config;
-import io.helidon.webserver.http1.Http1ConnectionSelector;
+import hotline.node.tls.TlsPort;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.IntFunction;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
+import org.eclipse.jetty.http.HttpCompliance;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens on a port with HTTP/1.1, one virtual thread for each connection, and bounded resources.
- *
- * <p>Helidon closes its port for good after any failure of {@code accept}, such as a momentary lack
- * of file descriptors. This class therefore checks the port every second, and starts a new server
- * on the same port if it is closed.
+ * Listens on a port with HTTP/1.1 and bounded resources, and gives each request a thread on which
+ * it may block. If accepting fails, for example for lack of file descriptors, the port stays open
+ * and Jetty tries again every second.
  */
 public final class HttpListener {
   private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
-  private static final Duration PORT_CHECK_INTERVAL = Duration.ofSeconds(1);
+
+  /** The maximum size of the request line and the headers together. */
   private static final int HEADER_BYTES_MAX = 16_384;
-  private static final int REQUEST_LINE_BYTES_MAX = 4_096;
+
+  private static final int HEADER_LINES_MAX = 128;
+  private static final int TARGET_LENGTH_MAX = 4_096;
+
+  /** How long a stop waits for running requests, and for a connection on which nothing moves. */
+  private static final Duration STOP_TIMEOUT = Duration.ofMillis(500);
+
+  private static final Duration STOP_IDLE_TIMEOUT = Duration.ofMillis(50);
 
   /** The lowest port on which most systems allow an unprivileged process to listen. */
   private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
-  private final InetAddress address;
-  private final String addressFlagName;
-  private final IntFunction<WebServer> serverFactory;
-  private final Loop watchdog = Threads.system().newLoop("listener", this::reopenIfClosed);
+  /** Answers requests, usually by means of {@link HttpAdapter}. */
+  public interface Handler {
+    /**
+     * Sends the response.
+     *
+     * @throws IOException if the response is incomplete, which closes the connection
+     */
+    void handle(Exchange exchange) throws IOException;
+  }
+
+  private final ExecutorService requestThreads =
+      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request").factory());
+
+  private final Server server = new Server(newThreadPool(requestThreads));
+  private final LimitedConnector connector;
 
   /** The port that was bound, once the listener has started. */
   private volatile int port;
 
-  private volatile @Nullable RunningServer server;
   private volatile boolean isStopping;
 
-  /**
-   * Whether the current failure to reopen the port has been logged. Accessed only by the watchdog
-   * loop.
-   */
-  private boolean outageLogged;
-
   private HttpListener(
-      InetSocketAddress address, String addressFlagName, IntFunction<WebServer> serverFactory) {
-    this.address = address.getAddress();
-    this.port = address.getPort();
-    this.addressFlagName = addressFlagName;
-    this.serverFactory = serverFactory;
+      InetSocketAddress address,
+      @Nullable TlsPort tls,
+      ConnectionLimiter connections,
+      Duration requestTimeout,
+      Router router) {
+    port = address.getPort();
+    connector = new LimitedConnector(server, httpSettings(), tls, connections, requestTimeout);
+    connector.setHost(address.getAddress().getHostAddress());
+    connector.setPort(port);
+    connector.setShutdownIdleTimeout(STOP_IDLE_TIMEOUT.toMillis());
+    server.addConnector(connector);
+    server.setStopTimeout(STOP_TIMEOUT.toMillis());
+    server.setHandler(router);
+    server.setErrorHandler(HttpListener::sendServerError);
+    WebSocketConnection.install(server);
+  }
+
+  /**
+   * Creates a listener without starting it.
+   *
+   * @param addressFlagName the command-line flag that sets the address, for use in error messages
+   * @param tls the port's TLS, or {@code null} for plain HTTP
+   * @param connections the connection limits of this port, which the caller closes with the server
+   * @param requestTimeout the timeout for a request's headers, and for its body
+   * @throws IOException if the address cannot be bound
+   */
+  public static HttpListener of(
+      InetSocketAddress address,
+      String addressFlagName,
+      @Nullable TlsPort tls,
+      ConnectionLimiter connections,
+      Duration requestTimeout,
+      long bodyBytesMax,
+      Handler handler)
+      throws IOException {
+    requireBindable(address, addressFlagName);
+    return new HttpListener(
+        address, tls, connections, requestTimeout, new Router(bodyBytesMax, handler));
+  }
+
+  /**
+   * Returns a pool that never lets a STOP queue behind blocked requests. The number of connections
+   * bounds its work. Its platform threads accept and select, and run some of the pipelined
+   * requests.
+   */
+  private static QueuedThreadPool newThreadPool(ExecutorService virtualThreads) {
+    QueuedThreadPool pool = new QueuedThreadPool(Integer.MAX_VALUE, 4);
+    pool.setName("http");
+    pool.setReservedThreads(0);
+    pool.setVirtualThreadsExecutor(virtualThreads);
+    return pool;
+  }
+
+  private static HttpConfiguration httpSettings() {
+    HttpConfiguration settings = new HttpConfiguration();
+    settings.setHttpCompliance(HttpCompliance.STRICT);
+    // Only UrlDecoder interprets a path. It is stricter than Jetty, except that it allows %25.
+    settings.setUriCompliance(UriCompliance.UNSAFE);
+    settings.setRequestHeaderSize(HEADER_BYTES_MAX);
+    // The cache costs memory for each connection, and ignores the case of values.
+    settings.setHeaderCacheSize(0);
+    settings.setHeaderCacheCaseSensitive(true);
+    settings.setSendServerVersion(false);
+    return settings;
+  }
+
+  /** Passes every request that is within the port's limits to the handler. */
+  private static final class Router extends org.eclipse.jetty.server.Handler.Abstract {
+    private final long bodyBytesMax;
+    private final Handler handler;
+
+    Router(long bodyBytesMax, Handler handler) {
+      this.bodyBytesMax = bodyBytesMax;
+      this.handler = handler;
+    }
+
+    @Override
+    public boolean handle(Request request, Response response, Callback completion) {
+      Exchange exchange = new Exchange(request, response, completion);
+      try {
+        if (request.getHeaders().size() > HEADER_LINES_MAX) {
+          HttpAdapter.refuse(exchange, 431);
+        } else if (request.getHttpURI().getPathQuery().length() > TARGET_LENGTH_MAX) {
+          HttpAdapter.refuse(exchange, 414);
+        } else if (request.getLength() > bodyBytesMax) {
+          HttpAdapter.refuse(exchange, 413);
+        } else {
+          handler.handle(exchange);
+        }
+        exchange.finish();
+      } catch (IOException e) {
+        LOG.debug("a connection was closed during a request", e);
+        exchange.abort();
+      } catch (RuntimeException | Error e) {
+        LOG.error("a request was abandoned", e);
+        exchange.abort();
+      }
+      return true;
+    }
+  }
+
+  /** Formats Jetty's own errors as problem details, like all other errors. */
+  private static boolean sendServerError(Request request, Response response, Callback completion) {
+    response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.MEDIA_TYPE);
+    response.getHeaders().put(HttpHeader.CONNECTION, "close");
+    byte[] problem = Json.write(Problem.malformedHttp(response.getStatus()));
+    response.write(true, ByteBuffer.wrap(problem), completion);
+    return true;
   }
 
   public void start() {
     CarrierThreads.ensureSpareCarriers();
-    RunningServer started = RunningServer.start(serverFactory.apply(port));
-    server = started;
-    port = started.port();
-    watchdog.start();
+    try {
+      server.start();
+    } catch (Exception e) {
+      stop();
+      throw new IllegalStateException("cannot listen on port " + port + ": " + e.getMessage(), e);
+    }
+    port = connector.getLocalPort();
   }
 
   public int port() {
@@ -84,7 +195,7 @@ public final class HttpListener {
 
   /** Returns whether the listening socket is open at this moment. */
   public boolean isListening() {
-    return server().filter(current -> current.socket().isOpen()).isPresent();
+    return connector.isOpen();
   }
 
   /** Returns whether the port is closed although this listener has not been told to stop. */
@@ -93,116 +204,18 @@ public final class HttpListener {
     return !isListening() && !isStopping;
   }
 
-  Optional<RunningServer> server() {
-    return Optional.ofNullable(server);
-  }
-
-  private Duration reopenIfClosed() {
-    if (isListening()) {
-      return PORT_CHECK_INTERVAL;
-    }
-    try {
-      stopServer();
-      // A server that fails to start leaks threads, so test the port first.
-      requireBindable(new InetSocketAddress(address, port), addressFlagName);
-      server = RunningServer.start(serverFactory.apply(port));
-      outageLogged = false;
-      LOG.atWarn().addKeyValue("port", port).log("the port was closed and has been reopened");
-    } catch (IOException | RuntimeException e) {
-      if (!outageLogged) {
-        outageLogged = true;
-        LOG.atError()
-            .addKeyValue("port", port)
-            .setCause(e)
-            .log("the port is closed; trying to reopen it every second");
-      }
-    }
-    return PORT_CHECK_INTERVAL;
-  }
-
+  /** Closes the port, waits briefly for running requests, and then interrupts them. */
   public void stop() {
     isStopping = true;
-    watchdog.close();
-    stopServer();
-  }
-
-  private void stopServer() {
-    RunningServer current = server;
-    server = null;
-    if (current != null) {
-      current.stop();
+    try {
+      server.stop();
+    } catch (TimeoutException e) {
+      LOG.debug("requests were still running when the port was closed", e);
+    } catch (Exception e) {
+      LOG.warn("the port did not close cleanly", e);
+    } finally {
+      requestThreads.shutdownNow();
     }
-  }
-
-  /**
-   * Creates a listener without starting it.
-   *
-   * @param addressFlagName the command-line flag that sets the address, for use in error messages
-   * @param tls the TLS context, or {@code null} for plain HTTP
-   * @param connections the connection limits of this port, which the caller closes with the server
-   * @param requestTimeout the timeout for a request's headers, and for its body
-   * @throws IOException if the address cannot be bound
-   */
-  public static HttpListener of(
-      InetSocketAddress address,
-      String addressFlagName,
-      @Nullable SSLContext tls,
-      ConnectionLimiter connections,
-      Duration requestTimeout,
-      long bodyBytesMax,
-      Handler handler)
-      throws IOException {
-    requireBindable(address, addressFlagName);
-    Http1ConnectionSelector http =
-        Http1ConnectionSelector.builder()
-            .config(
-                Http1Config.builder()
-                    .maxHeadersSize(HEADER_BYTES_MAX)
-                    .maxPrologueLength(REQUEST_LINE_BYTES_MAX)
-                    .build())
-            .build();
-    WebServerConfig.Builder server =
-        WebServer.builder()
-            .host(address.getHostString())
-            .address(address.getAddress())
-            .shutdownHook(false)
-            .maxPayloadSize(bodyBytesMax)
-            // Without tcpNoDelay, small events wait for the reader's delayed acknowledgement.
-            .connectionOptions(
-                new ConnectionHooks.RegisteringSocketOptions(
-                    connections, SocketOptions.builder().tcpNoDelay(true).build()))
-            .protocolsDiscoverServices(false)
-            .addConnectionSelector(
-                new ConnectionHooks.RequestReaderSelector(http, connections, requestTimeout))
-            .directHandlers(errorHandlers())
-            .routing(routing -> routing.any(handler));
-    if (tls != null) {
-      // With NIO channels, Helidon would do a reverse name lookup for each client before answering.
-      server.useNio(false).tls(Tls.builder().sslContext(tls).build());
-    }
-    return new HttpListener(address, addressFlagName, port -> server.port(port).build());
-  }
-
-  /**
-   * Returns handlers that format the server's own errors as problem details, like all other errors.
-   */
-  private static DirectHandlers errorHandlers() {
-    DirectHandlers.Builder all = DirectHandlers.builder();
-    for (EventType each : EventType.values()) {
-      all.addHandler(each, (_, _, status, headers, _) -> toProblemResponse(status, headers));
-    }
-    return all.build();
-  }
-
-  private static DirectHandler.TransportResponse toProblemResponse(
-      Status status, ServerResponseHeaders headers) {
-    headers.set(HeaderNames.CONTENT_TYPE, Problem.MEDIA_TYPE);
-    return DirectHandler.TransportResponse.builder()
-        .status(status)
-        .headers(headers)
-        .entity(Json.write(Problem.malformedHttp(status.code())))
-        .keepAlive(false)
-        .build();
   }
 
   /**

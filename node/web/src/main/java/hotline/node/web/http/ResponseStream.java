@@ -1,39 +1,36 @@
 package hotline.node.web.http;
 
 import hotline.api.view.Content;
-import io.helidon.webserver.CloseConnectionException;
-import io.helidon.webserver.http.ServerResponse;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a large response in pieces, because the server copies whatever it is given at once. Each
- * piece restarts the connection's stall timeout.
+ * Sends a large response in pieces, because the JDK copies whatever is written to a socket at once.
+ * Each piece restarts the connection's stall timeout.
  */
 final class ResponseStream extends OutputStream {
   static final int PIECE_BYTES = 64 << 10;
 
   private static final Logger LOG = LoggerFactory.getLogger(ResponseStream.class);
 
-  private final OutputStream out;
-  private final RequestReader reader;
+  private final Exchange exchange;
   private boolean hasClientFailed;
 
-  private ResponseStream(OutputStream out, RequestReader reader) {
-    this.out = out;
-    this.reader = reader;
+  private ResponseStream(Exchange exchange) {
+    this.exchange = exchange;
   }
 
   /**
-   * Sends the length and then the content. After a failure the connection is closed, so the client
-   * receives fewer bytes than were announced, and cannot mistake them for the whole.
+   * Sends the content.
+   *
+   * @throws IOException if the content cannot be read, or the client has disconnected
    */
-  static void send(Content content, ServerResponse response, RequestReader reader) {
-    response.contentLength(content.length());
-    ResponseStream stream = new ResponseStream(response.outputStream(), reader);
+  static void send(Content content, Exchange exchange) throws IOException {
+    ResponseStream stream = new ResponseStream(exchange);
     try {
       OutputStream buffered = new BufferedOutputStream(stream, PIECE_BYTES);
       content.writeTo(buffered);
@@ -42,12 +39,7 @@ final class ResponseStream extends OutputStream {
       if (!stream.hasClientFailed) {
         LOG.error("a download was cut off, because its content could not be read", e);
       }
-      throw new CloseConnectionException("the response is incomplete", e);
-    }
-    try {
-      stream.out.close();
-    } catch (IOException e) {
-      throw new CloseConnectionException("the client disconnected", e);
+      throw new IOException("the response is incomplete", e);
     }
   }
 
@@ -60,8 +52,7 @@ final class ResponseStream extends OutputStream {
   public void write(byte[] bytes, int offset, int length) throws IOException {
     try {
       for (int done = 0; done < length; done += PIECE_BYTES) {
-        out.write(bytes, offset + done, Math.min(PIECE_BYTES, length - done));
-        reader.onResponseProgress();
+        exchange.write(ByteBuffer.wrap(bytes, offset + done, Math.min(PIECE_BYTES, length - done)));
       }
     } catch (IOException | RuntimeException e) {
       hasClientFailed = true;

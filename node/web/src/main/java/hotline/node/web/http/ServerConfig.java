@@ -1,7 +1,7 @@
 package hotline.node.web.http;
 
 import hotline.node.site.SiteConfig;
-import hotline.node.tls.NodeTls;
+import hotline.node.tls.TlsPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,7 +44,7 @@ public record ServerConfig(
    *
    * @param hosts the host names and IP addresses in the certificate, which browsers may request
    */
-  public record TlsSettings(NodeTls.TlsPort tlsPort, Set<String> hosts) {}
+  public record TlsSettings(TlsPort tlsPort, Set<String> hosts) {}
 
   /** Rejects an invalid port, party name or node name. */
   public ServerConfig {

@@ -1,4 +1,7 @@
-/** The HTTP layer: listeners, limits, and the parsing of untrusted requests. */
+/**
+ * The HTTP layer: listeners, limits, and the parsing of untrusted requests. This is the only
+ * package that uses Jetty.
+ */
 @NullMarked
 package hotline.node.web.http;
 

@@ -9,6 +9,7 @@ import hotline.api.view.CallViews.EndReason;
 import hotline.node.web.auth.AccessGuard;
 import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.VisitorLookup;
+import hotline.node.web.http.Exchange;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebSocketConnection;
@@ -59,8 +60,8 @@ public final class VoiceSockets {
     return request.segments().size() == 2 && request.segments().getFirst().equals("voice");
   }
 
-  /** Upgrades the request's connection, and returns when the WebSocket has been closed. */
-  public void serve(WebRequest request) {
+  /** Upgrades the request's connection, and joins the call on another thread. */
+  public void serve(WebRequest request, Exchange exchange) {
     accessGuard.rejectCrossSiteWrite(request);
     Sessions.Session session =
         accessGuard.findSession(request).orElseThrow(VoiceSockets::noSessionException);
@@ -72,16 +73,8 @@ public final class VoiceSockets {
             request.queryParameter("post").orElse(""),
             request.queryParameter("officer").orElse(""),
             parseFrom(request));
-    try {
-      WebSocketConnection socket = WebSocketConnection.accept(request);
-      try {
-        joinAndRelayAudio(session, socket, request.segments().get(1), joiner);
-      } finally {
-        socket.closeAndAwaitClient();
-      }
-    } catch (IOException e) {
-      LOG.debug("a page has lost its connection to a call", e);
-    }
+    WebSocketConnection.accept(
+        exchange, socket -> joinAndRelayAudio(session, socket, request.segments().get(1), joiner));
   }
 
   private static Problem.ProblemException noSessionException() {

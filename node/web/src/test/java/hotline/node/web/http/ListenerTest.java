@@ -9,14 +9,26 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated
 class ListenerTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+
+  /** Denies this process new file descriptors, until the script's input provides a line or ends. */
+  private static final String WITHOUT_DESCRIPTORS =
+      """
+      limit=$(prlimit --pid $PPID --nofile --noheadings --raw --output SOFT) &&
+      prlimit --pid $PPID --nofile=0: && echo && read -r line
+      prlimit --pid $PPID --nofile=$limit:
+      """;
 
   private static HttpListener startListener(ConnectionLimiter connections) throws IOException {
     HttpListener listener =
@@ -27,7 +39,8 @@ class ListenerTest {
             connections,
             Duration.ofSeconds(30),
             1_024,
-            (_, response) -> response.send("served"));
+            exchange ->
+                HttpAdapter.handlePeerRequest(exchange, () -> WebResponse.text(200, "served")));
     listener.start();
     return listener;
   }
@@ -60,28 +73,44 @@ class ListenerTest {
 
   @GateTest
   @Test
-  void listenerReopensSamePortAfterAcceptFails() throws Exception {
+  void listenerAcceptsAgainAfterRunningOutOfFileDescriptors() throws Exception {
     try (ConnectionLimiter connections = new ConnectionLimiter()) {
       HttpListener listener = startListener(connections);
       try {
         int port = listener.port();
         assertThat(requestStatusLine(port)).isEqualTo("HTTP/1.1 200");
 
-        // Closing the server socket makes the pending accept call throw, as it does when the
-        // process runs out of file descriptors.
-        RunningServer failed = listener.server().orElseThrow();
-        failed.socket().close();
-        Await.atMost(Duration.ofSeconds(30)).until(listener::isListening, "the port is open");
+        // The limit applies only to new descriptors, so everything that is needed is opened first.
+        try (SocketChannel first = SocketChannel.open();
+            SocketChannel second = SocketChannel.open()) {
+          Process shell = new ProcessBuilder("sh", "-c", WITHOUT_DESCRIPTORS).start();
+          try (var commands = shell.getOutputStream()) {
+            assertThat(shell.getInputStream().read()).as("the limit is set").isEqualTo('\n');
+            // A waiting accept has already reserved its descriptor, so only the second one fails.
+            first.connect(new InetSocketAddress(LOOPBACK, port));
+            second.connect(new InetSocketAddress(LOOPBACK, port));
+            Await.atMost(Duration.ofSeconds(30))
+                .until(ListenerTest::isAcceptorPausing, "accept fails");
+            assertThat(listener.hasFailed()).isFalse();
+            commands.write('\n');
+          }
+          assertThat(shell.waitFor()).as("the limit is restored").isZero();
+        }
 
         assertThat(listener.port()).isEqualTo(port);
         assertThat(requestStatusLine(port)).isEqualTo("HTTP/1.1 200");
-        assertThat(failed.listenerEnded()).as("the old listener thread is released").isDone();
       } finally {
         listener.stop();
       }
       assertThat(listener.isListening()).isFalse();
       assertThat(listener.hasFailed()).as("an orderly stop is not a failure").isFalse();
     }
+  }
+
+  private static boolean isAcceptorPausing() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(frame -> frame.getMethodName().equals("handleAcceptFailure"));
   }
 
   private static String requestStatusLine(int port) throws IOException {
