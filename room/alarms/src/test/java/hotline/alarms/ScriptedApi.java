@@ -190,13 +190,22 @@ final class ScriptedApi {
   private static @Nullable Object emptyValueOf(Class<?> type) {
     Map<Class<?>, Object> simple =
         Map.of(
-            String.class, "a",
-            List.class, List.of(),
-            Set.class, Set.of(),
-            Map.class, Map.of(),
-            Optional.class, Optional.empty(),
-            Instant.class, NOW,
-            Sentence.class, Sentence.verbatim("a"));
+            Boolean.class,
+            false,
+            String.class,
+            "a",
+            List.class,
+            List.of(),
+            Set.class,
+            Set.of(),
+            Map.class,
+            Map.of(),
+            Optional.class,
+            Optional.empty(),
+            Instant.class,
+            NOW,
+            Sentence.class,
+            Sentence.verbatim("a"));
     if (simple.containsKey(type)) {
       return simple.get(type);
     }
