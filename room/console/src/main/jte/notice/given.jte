@@ -2,6 +2,7 @@
 @import hotline.console.notice.DisclosureRows
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Notice notice
+@template.notice.disclosureGap(page)
 !{var given = DisclosureRows.read(page, "disclosures.flight.none", () -> page.api().disclosures().givenVolumes(notice.entity()));}
 @template.part.table("ng", page.text("disclosures.flight"), page.textColumns("disclosures.flight.columns"), none = given.none(), live = "given", rows = @`
   @for(var each : given.rows())

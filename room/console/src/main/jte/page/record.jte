@@ -76,6 +76,7 @@
       <a class="btn" href="/record?from=${range.nextPageStart()}">${page.text("record.later")}</a>
     @endif
   </p>
+  @template.notice.disclosureGap(page)
   !{var totals = DisclosureRows.read(page, "disclosures.totals.none", () -> page.api().disclosures().disclosureTotals());}
   @template.part.table("rg", page.text("disclosures.totals", DisclosureViews.TOTAL_DAYS), page.textColumns("disclosures.totals.columns"), none = totals.none(), live = "given", rows = @`
     @for(var each : totals.rows())

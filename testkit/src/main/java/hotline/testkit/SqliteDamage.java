@@ -15,6 +15,23 @@ public final class SqliteDamage {
 
   private SqliteDamage() {}
 
+  /** Overwrites one sector of a closed database with zeros. */
+  public static void zeroSector(Path file, long offset) throws IOException {
+    try (var out = new RandomAccessFile(file.toFile(), "rw")) {
+      out.seek(offset);
+      out.write(new byte[512]);
+    }
+  }
+
+  /**
+   * Puts a folder in the place of a closed database, so that it can be neither opened nor
+   * recovered.
+   */
+  public static void obstruct(Path file) throws IOException {
+    Files.delete(file);
+    Files.createDirectory(file);
+  }
+
   /**
    * Overwrites every page but the first with zeros, even while a node uses the database. The
    * write-ahead log is emptied first, because its pages would hide the damage.

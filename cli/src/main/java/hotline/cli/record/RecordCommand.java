@@ -19,6 +19,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import hotline.record.statement.LineId;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -90,6 +91,10 @@ public final class RecordCommand {
       node.print(
           line.disclosures().disclosures(limit),
           (output, all) -> {
+            Instant gapUntil = line.disclosures().disclosureGap().incompleteUntil();
+            if (gapUntil != null) {
+              output.printLine(Sentence.of("disclosures.gap", gapUntil).toString());
+            }
             try {
               printTotals(output, line.disclosures().disclosureTotals());
             } catch (RefusedException e) {

@@ -464,6 +464,11 @@ public class FakeLine extends FakeDisputeFeatures {
   }
 
   @Override
+  public DisclosureViews.DisclosureGap disclosureGap() {
+    return new DisclosureViews.DisclosureGap(Samples.disclosures().getFirst().at());
+  }
+
+  @Override
   public List<DisclosureViews.GivenVolumes> givenVolumes(String id) {
     Instant at = Samples.disclosures().getFirst().at();
     return List.of(new DisclosureViews.GivenVolumes("south", FLIGHT, 1, 2, 6, false, at, at));

@@ -11,6 +11,7 @@ import hotline.node.store.NodeDatabase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,15 +26,18 @@ import org.jspecify.annotations.Nullable;
  * notices, and the disclosure log.
  */
 public final class PrivateStore implements Closeable {
+  public static final String FILE_NAME = "private.db";
 
   /** The tables that do not belong to a flight. Those that do are listed in {@link FlightData}. */
   private static final List<String> OTHER_TABLES_SQL =
       List.of(
           AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
           DeclarationKeyStore.CREATE_TABLE_SQL,
-          HandoverNoteStore.CREATE_TABLE_SQL);
+          HandoverNoteStore.CREATE_TABLE_SQL,
+          PrivateRecovery.CREATE_TABLE_SQL);
 
   private final NodeDatabase database;
+  private final PrivateRecovery recovery;
 
   private final OwnAirspaceStore ownAirspace;
   private final RouteRetention routeRetention;
@@ -53,8 +57,9 @@ public final class PrivateStore implements Closeable {
   private final CopiedFlightStore copiedFlights;
   private final AtomicLong localShiftCount = new AtomicLong();
 
-  private PrivateStore(NodeDatabase database, Commitments commitments) throws IOException {
-    this.database = database;
+  private PrivateStore(PrivateRecovery recovery, Commitments commitments) throws IOException {
+    this.recovery = recovery;
+    database = recovery.database();
     exchanges = new ExchangeStore(database, commitments);
     ownAirspace = new OwnAirspaceStore(database, exchanges.declared());
     routeRetention = new RouteRetention(database, exchanges.declared(), this);
@@ -76,14 +81,19 @@ public final class PrivateStore implements Closeable {
             row -> row.getString(2));
   }
 
-  /** Opens the database, creating it if necessary. */
-  public static PrivateStore open(Path file, NodeDatabase.Opener opener, Commitments commitments)
+  /** Opens the database, creating or recovering it if necessary. */
+  public static PrivateStore open(
+      Path file, NodeDatabase.Opener opener, Commitments commitments, InstantSource clock)
       throws IOException {
     List<String> schema =
         Stream.of(ExchangeStore.SCHEMA_SQL, FlightData.schemaSql(), OTHER_TABLES_SQL)
             .flatMap(List::stream)
             .toList();
-    return new PrivateStore(NodeDatabase.open(file, opener, schema), commitments);
+    return new PrivateStore(new PrivateRecovery(file, opener, schema, clock), commitments);
+  }
+
+  public PrivateRecovery recovery() {
+    return recovery;
   }
 
   /** Returns the part of the database that the code which talks to other parties may use. */
@@ -222,6 +232,7 @@ public final class PrivateStore implements Closeable {
   }
 
   synchronized void deleteRoutes(Set<EntityId> flights) throws IOException {
+    recovery.discardCopy();
     ownAirspace.deleteRoutes(flights);
   }
 

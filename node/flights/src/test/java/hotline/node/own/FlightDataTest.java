@@ -6,6 +6,7 @@ import hotline.node.details.ExchangeStore;
 import hotline.node.store.NodeDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,9 @@ class FlightDataTest {
   @Test
   void everyTableOfAFlightIsListed() throws IOException {
     Path file = folder.resolve("private.db");
-    PrivateStore.open(file, NodeDatabase.Opener.FILE_OPENER, _ -> Optional.empty()).close();
+    PrivateStore.open(
+            file, NodeDatabase.Opener.FILE_OPENER, _ -> Optional.empty(), InstantSource.system())
+        .close();
 
     List<String> unlisted = new ArrayList<>(tablesOf(file, List.of()));
     unlisted.removeAll(tablesOf(folder.resolve("exchange.db"), ExchangeStore.SCHEMA_SQL));
@@ -34,7 +37,7 @@ class FlightDataTest {
 
     assertThat(unlisted)
         .as("the tables that belong to no flight; any other must be listed in FlightData")
-        .containsExactlyInAnyOrder("applied_plan", "declaration_key", "handover_note");
+        .containsExactlyInAnyOrder("applied_plan", "declaration_key", "handover_note", "recovery");
   }
 
   @Test

@@ -20,6 +20,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.message.OpenUrgentMessages;
+import hotline.node.own.PrivateStore;
 import hotline.node.peer.AbortableTransport;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints;
@@ -411,6 +412,11 @@ final class NodeWiring implements Closeable {
   }
 
   private synchronized Duration reopenRecordIfNeeded() {
+    if (recordState instanceof Open
+        && DatabaseDamage.isMarked(baseWiring.config().data().resolve(PrivateStore.FILE_NAME))) {
+      // The database is recovered when it is opened again.
+      closeRecord();
+    }
     if (recordState instanceof Open open && open.record().context().record().trust().isUnusable()) {
       baseWiring.warnings().raise(WarningKind.URGENT_ONLY, NOT_OPENED.reason());
       closeRecord();

@@ -95,16 +95,22 @@ final class ServiceWiring implements Closeable {
       PrivateStore store =
           resources.register(
               PrivateStore.open(
-                  data.resolve("private.db"),
+                  data.resolve(PrivateStore.FILE_NAME),
                   environment.databaseOpener(),
                   new RecordedCommitments(
                       baseWiring.genesis().lineId(),
                       context.record(),
-                      new DisclosureSecret(baseWiring.keys().disclosureSecret()))));
+                      new DisclosureSecret(baseWiring.keys().disclosureSecret())),
+                  environment.clock()));
       storeUpkeep =
           resources.register(
               new PrivateStoreUpkeep(
-                  context, baseWiring.settledClock(), context.threads(), context.changes(), store));
+                  context,
+                  baseWiring.settledClock(),
+                  context.threads(),
+                  context.changes(),
+                  store,
+                  watch.context()::setRetentionStart));
       detailExchange =
           new DetailExchange(
               data,
@@ -170,7 +176,7 @@ final class ServiceWiring implements Closeable {
           resources.register(
               new TrafficRecorder(
                   context,
-                  baseWiring.settledClock(),
+                  watch.context()::retentionStart,
                   context.threads(),
                   context.warnings(),
                   environment.databaseOpener()));

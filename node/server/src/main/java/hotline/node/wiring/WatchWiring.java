@@ -146,7 +146,7 @@ final class WatchWiring implements Closeable {
     if (hasFeeds() && !context.hasFlights()) {
       return;
     }
-    dangers.open(context::terms, hasFeeds(), traffic.feeds().nowUs());
+    dangers.open(context::retentionStart, hasFeeds(), traffic.feeds().nowUs());
     if (hasFeeds()) {
       proximity.start();
       if (!isAdviceLoopStarted) {

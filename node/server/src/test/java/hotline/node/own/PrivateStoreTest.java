@@ -23,11 +23,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,10 @@ class PrivateStoreTest {
   void open() throws IOException {
     store =
         PrivateStore.open(
-            folder.resolve("private.db"), NodeDatabase.Opener.FILE_OPENER, commitments);
+            folder.resolve("private.db"),
+            NodeDatabase.Opener.FILE_OPENER,
+            commitments,
+            InstantSource.system());
   }
 
   @AfterEach
@@ -235,11 +240,14 @@ class PrivateStoreTest {
   }
 
   private String readFiles() throws IOException {
+    Path copy = folder.resolve(".private.db.copy");
     return Files.readString(folder.resolve("private.db"), StandardCharsets.ISO_8859_1)
-        + Files.readString(folder.resolve("private.db-wal"), StandardCharsets.ISO_8859_1);
+        + Files.readString(folder.resolve("private.db-wal"), StandardCharsets.ISO_8859_1)
+        + (Files.exists(copy) ? Files.readString(copy, StandardCharsets.ISO_8859_1) : "");
   }
 
   private void expireAt(long nowUs, boolean isInUse) throws IOException {
+    long _ = store.recovery().refreshCopy(Set.of());
     boolean isDone = false;
     while (!isDone) {
       isDone = store.routeRetention().deleteSome(nowUs, DAY_US, (_, _) -> isInUse);

@@ -17,6 +17,7 @@ import hotline.node.wiring.Node;
 import hotline.record.cbor.CborArray;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -86,7 +87,8 @@ public final class PlantedCanaries {
         PrivateStore.open(
             line.dataFolder(NORTH).resolve("private.db"),
             NodeDatabase.Opener.FILE_OPENER,
-            _ -> Optional.empty())) {
+            _ -> Optional.empty(),
+            InstantSource.system())) {
       exactVolumes = store.exchanges().declared().find(ref).orElseThrow();
     }
     for (int volumeIndex = 0; volumeIndex < exactVolumes.size(); volumeIndex++) {

@@ -88,6 +88,9 @@ public record DatabaseDamage(String database, boolean isSetAside) {
 
   /** Returns what has happened to the database, and which data that concerns. */
   public Sentence describe() {
+    if (isSetAside && database.equals("private.db")) {
+      return Sentence.of("database.recovered", database).followedBy(describeContents());
+    }
     return (isSetAside
             ? Sentence.of("database.set-aside", database)
             : Sentence.of("database.damaged", database))
@@ -111,7 +114,8 @@ public record DatabaseDamage(String database, boolean isSetAside) {
     return database.resolveSibling("." + database.getFileName() + SUFFIX);
   }
 
-  static boolean isMarked(Path database) {
+  /** Returns whether a database that is still in place has been found damaged. */
+  public static boolean isMarked(Path database) {
     return Files.exists(markerOf(database));
   }
 
@@ -144,7 +148,7 @@ public record DatabaseDamage(String database, boolean isSetAside) {
           }
         }
         unmark(database);
-        LOG.error("{} was damaged; it is now {}, and an empty one is used", database, name);
+        LOG.error("{} was damaged; it is now {}, and a new one is used", database, name);
         return;
       }
     }

@@ -32,7 +32,8 @@ public final class NodeDatabase implements AutoCloseable {
    * The statement that copies each transaction into the main file before its write returns. After a
    * crash, SQLite silently drops its write-ahead log from the first bad checksum on, so no data may
    * remain only in the log. The copy costs two more syncs, so it begins after the table
-   * definitions.
+   * definitions. SQLite cannot copy while another connection reads, so {@link #check} and {@link
+   * #copy} make up for that when they have finished.
    */
   private static final String CHECKPOINT_EVERY_COMMIT = "PRAGMA wal_autocheckpoint=1";
 
@@ -104,9 +105,18 @@ public final class NodeDatabase implements AutoCloseable {
    * Leaves no earlier transactions in the log. If they stayed, damage to a later part of the log
    * would make SQLite apply them again, over newer data.
    */
-  private static void emptyLog(Statement statement) {
-    try {
-      statement.execute("PRAGMA wal_checkpoint(TRUNCATE)");
+  private static void emptyLog(Connection connection) {
+    checkpoint(connection, "TRUNCATE");
+  }
+
+  /** Copies the transactions that a reader has held up into the main file, and blocks no writer. */
+  private static void catchUpAfterReading(Connection connection) {
+    checkpoint(connection, "PASSIVE");
+  }
+
+  private static void checkpoint(Connection connection, String mode) {
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("PRAGMA wal_checkpoint(" + mode + ")");
     } catch (SQLException _) {
       // The database can still be read on a full disk, and its next write reports the failure.
     }
@@ -127,7 +137,7 @@ public final class NodeDatabase implements AutoCloseable {
           statement.execute(table);
         }
         statement.execute(CHECKPOINT_EVERY_COMMIT);
-        emptyLog(statement);
+        emptyLog(connection);
         return connection;
       } catch (SQLException | IOException failure) {
         connection.close();
@@ -167,6 +177,7 @@ public final class NodeDatabase implements AutoCloseable {
     try {
       try (Connection connection = connectToExisting(file)) {
         requireIntact(file, connection, isSuspect);
+        catchUpAfterReading(connection);
       } catch (SQLException failure) {
         throw toIoException(file, failure);
       }
@@ -191,6 +202,7 @@ public final class NodeDatabase implements AutoCloseable {
           PreparedStatement copy = connection.prepareStatement("VACUUM INTO ?")) {
         copy.setString(1, destination.toAbsolutePath().toString());
         copy.execute();
+        catchUpAfterReading(connection);
       } catch (SQLException failure) {
         throw toIoException(file, failure);
       }
@@ -235,7 +247,7 @@ public final class NodeDatabase implements AutoCloseable {
     Files.move(draft, file);
   }
 
-  private static void restrictToOwner(Path file) throws IOException {
+  static void restrictToOwner(Path file) throws IOException {
     if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.setPosixFilePermissions(file, OWNER_ONLY_PERMISSIONS);
     }
@@ -306,6 +318,20 @@ public final class NodeDatabase implements AutoCloseable {
     } catch (SQLException failure) {
       throw onFailure(failure);
     }
+  }
+
+  /** Lends the connection to work that needs several statements outside a transaction. */
+  synchronized void withConnection(ConnectionUser user) throws IOException {
+    try {
+      user.use(connection);
+    } catch (SQLException failure) {
+      throw onFailure(failure);
+    }
+  }
+
+  @FunctionalInterface
+  interface ConnectionUser {
+    void use(Connection connection) throws SQLException;
   }
 
   /** Runs the given writes in one transaction. */

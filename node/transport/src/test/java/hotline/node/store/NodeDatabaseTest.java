@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.DriverManager;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,24 @@ class NodeDatabaseTest {
         file, "no database, and long enough for its header to be looked at".repeat(9));
     assertThatThrownBy(() -> openDatabase(file))
         .hasMessageStartingWith(file + " is damaged. Move it away");
+  }
+
+  @Test
+  void checkMovesTheCommitsThatAReaderHasHeldUpIntoTheMainFile() throws Exception {
+    Path file = folder.resolve("private.db");
+    try (NodeDatabase running = openDatabase(file)) {
+      try (var reader = DriverManager.getConnection("jdbc:sqlite:" + file);
+          var statement = reader.createStatement()) {
+        reader.setAutoCommit(false);
+        statement.executeQuery("SELECT * FROM a").close();
+        int _ = running.executeUpdate("INSERT INTO a VALUES (?)", "HELD-UP");
+      }
+      assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("HELD-UP");
+
+      NodeDatabase.check(file);
+
+      assertThat(file).content(StandardCharsets.ISO_8859_1).contains("HELD-UP");
+    }
   }
 
   @Test

@@ -14,6 +14,7 @@ import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.text.Sentence;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collections;
 import java.util.Map;
@@ -47,6 +48,7 @@ public final class WatchContext {
   private volatile EarthSurface surface;
   private volatile KnownLine line = KnownLine.NONE;
   private volatile KnownFlights flights = KnownFlights.NONE;
+  private volatile Instant retentionStart = Instant.EPOCH;
   private volatile boolean hasFlights;
   private volatile boolean hasOpenedRecord;
   private volatile boolean isRecordOpen;
@@ -121,6 +123,18 @@ public final class WatchContext {
 
   public Optional<Terms> terms() {
     return line.terms();
+  }
+
+  /**
+   * Returns the time before which tracks, alerts and positions may be deleted. It does not advance
+   * while the record is closed, because the terms and the open incidents are then not known.
+   */
+  public Instant retentionStart() {
+    return retentionStart;
+  }
+
+  public void setRetentionStart(Instant start) {
+    retentionStart = start;
   }
 
   /** Returns the flights. There are none on a node that has never had a source of positions. */

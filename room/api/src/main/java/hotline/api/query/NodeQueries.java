@@ -173,6 +173,12 @@ public interface NodeQueries {
     @Query(value = "/disclosures/totals", summary = "How much each party has recently been given")
     List<DisclosureViews.DisclosureTotal> disclosureTotals();
 
+    /** Returns whether the log of disclosures has lost exchanges. */
+    @Query(
+        value = "/disclosures/gap",
+        summary = "Whether the log of disclosures has lost exchanges")
+    DisclosureViews.DisclosureGap disclosureGap();
+
     /**
      * Returns who has been given exact volumes of one of this party's flights, latest version
      * first. The list is empty for any other notice.

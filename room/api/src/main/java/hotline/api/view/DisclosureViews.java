@@ -10,6 +10,13 @@ public final class DisclosureViews {
 
   private DisclosureViews() {}
 
+  /**
+   * What the log of disclosures has lost to a damaged database.
+   *
+   * @param incompleteUntil until when exchanges may be missing, or null if the log is complete
+   */
+  public record DisclosureGap(@Nullable Instant incompleteUntil) {}
+
   /** What another party named as the reason for requesting exact volumes. */
   public enum DisclosureBasis {
     /** A flight that it has declared. */

@@ -230,7 +230,8 @@ public final class ObstacleFinder {
   boolean isAirborne(Flight flight) {
     return context
         .read(state -> state.notices().findLive(flight.notice().entity()))
-        .filter(current -> current.state() != NoticeState.ACCEPTED)
+        .filter(current ->
+            current.state() != NoticeState.ACCEPTED || store.recovery().mayHaveLostTakeOff(current))
         .isPresent();
   }
 

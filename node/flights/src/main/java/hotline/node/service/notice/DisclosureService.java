@@ -63,6 +63,11 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   }
 
   @Override
+  public DisclosureViews.DisclosureGap disclosureGap() {
+    return new DisclosureViews.DisclosureGap(store.recovery().logIncompleteUntil().orElse(null));
+  }
+
+  @Override
   public List<DisclosureViews.GivenVolumes> givenVolumes(String id) {
     Optional<NoticeRef> notice = notices.findLatestNoticeRef(id);
     try {

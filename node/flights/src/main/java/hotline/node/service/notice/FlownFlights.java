@@ -77,10 +77,12 @@ public final class FlownFlights {
   }
 
   /**
-   * Returns whether a flight has been reported as flying, has taken off, or is seen on its route.
+   * Returns whether a flight has been reported as flying, has taken off, is seen on its route, or
+   * may have taken off according to data that has been lost.
    */
   public boolean isAirborne(Notice flight) {
     return flight.state() != NoticeState.ACCEPTED
+        || store.recovery().mayHaveLostTakeOff(flight)
         || delays.current().byFlight().containsKey(flight.entity());
   }
 

@@ -9,10 +9,14 @@ import hotline.line.casefile.incident.Incident;
 import hotline.node.service.common.ViewContext;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** The incidents that are open when this object is created, and the flights that they concern. */
 final class OpenIncidents {
+  /** The time before an incident's period whose traffic shows how it came about. */
+  private static final long LEAD_US = TimeUnit.HOURS.toMicros(1);
+
   private final List<Incident> incidents;
   private final Set<EntityId> namedFlights;
 
@@ -35,6 +39,18 @@ final class OpenIncidents {
             .flatMap(each -> Body.decode(Kind.NOTICE, each.content()).toOptional().stream())
             .map(body -> ((NoticeBody) body).entity())
             .collect(Collectors.toSet());
+  }
+
+  /**
+   * Returns the time from which these incidents need past traffic, or {@link Long#MAX_VALUE} if
+   * there are none. An incident holds nothing that had already expired when it was opened.
+   */
+  long heldSinceUs(long retentionUs) {
+    return incidents.stream()
+        .mapToLong(each ->
+            Math.max(each.content().time().fromUs() - LEAD_US, each.said().saidUs() - retentionUs))
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** Returns whether an incident refers to a flight, or its period overlaps the flight's. */

@@ -16,7 +16,7 @@ import hotline.api.view.OpenItems.Flood;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
-import java.nio.file.Files;
+import hotline.testkit.SqliteDamage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,7 +117,7 @@ class FloodTest {
       assertThat(messageIds(line.north().messages().alarms())).contains(first);
 
       line.stop(NORTH);
-      Files.writeString(line.dataFolder(NORTH).resolve("private.db"), "no database".repeat(999));
+      SqliteDamage.obstruct(line.dataFolder(NORTH).resolve("private.db"));
       line.start(NORTH);
       LineApi north = line.north();
       assertThat(north.urgentOnly()).isPresent();

@@ -14,6 +14,7 @@ import hotline.api.view.OpenItems;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.RealTime;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,7 @@ class OpenUrgentMessagesTest {
       line.awaitAllEntriesConfirmedAtSouth();
       line.stop(SOUTH);
       line.stop(NORTH);
-      Files.writeString(line.dataFolder(SOUTH).resolve("private.db"), "no database".repeat(999));
+      SqliteDamage.obstruct(line.dataFolder(SOUTH).resolve("private.db"));
       Files.deleteIfExists(line.dataFolder(SOUTH).resolve(alsoLost));
 
       LineApi south = line.start(SOUTH).api();

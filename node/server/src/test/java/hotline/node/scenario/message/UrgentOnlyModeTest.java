@@ -22,9 +22,11 @@ import hotline.record.note.NoteSigner;
 import hotline.record.tiles.LogStore;
 import hotline.testkit.GateTest;
 import hotline.testkit.RealTime;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -146,8 +148,7 @@ class UrgentOnlyModeTest {
           exchangeStopsWhileDamaged(
               line,
               TwoNodes.SOUTH,
-              dataFolder ->
-                  Files.writeString(dataFolder.resolve("private.db"), "no database".repeat(999)),
+              dataFolder -> SqliteDamage.obstruct(dataFolder.resolve("private.db")),
               "private.db"));
       for (LineApi each : List.of(line.north(), line.south())) {
         line.waitUntil(
@@ -299,12 +300,14 @@ class UrgentOnlyModeTest {
         line.stop(party);
         Path database = line.dataFolder(party).resolve("private.db");
         byte[] good = Files.readAllBytes(database);
-        Files.writeString(database, "no database");
+        SqliteDamage.obstruct(database);
         line.threads = FAST_POLLING_THREADS;
         line.start(party);
         String stop = sendStop(line.api(party));
         assertThat(line.api(party).urgentOnly()).isPresent();
-        Files.write(database, good);
+        Path replacement = Files.write(folder.resolve("good.db"), good);
+        Files.delete(database);
+        Files.move(replacement, database, StandardCopyOption.REPLACE_EXISTING);
         line.waitUntil(() -> line.api(party).urgentOnly().isEmpty(), "the record is open again");
         line.waitUntil(
             () -> recordedStopIds(line.south()).contains(stop),

@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,7 +98,11 @@ class GivenVolumesTest {
               + " on_behalf, opened, withheld, digest, request, answer FROM disclosure, n");
       Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
       try (var store =
-          PrivateStore.open(file, NodeDatabase.Opener.FILE_OPENER, _ -> Optional.empty())) {
+          PrivateStore.open(
+              file,
+              NodeDatabase.Opener.FILE_OPENER,
+              _ -> Optional.empty(),
+              InstantSource.system())) {
         assertThat(store.exchanges().givenVolumes().totalsSince(Instant.EPOCH)).isEmpty();
         assertThat(store.exchanges().givenVolumes().indexNextBatch()).isFalse();
       }

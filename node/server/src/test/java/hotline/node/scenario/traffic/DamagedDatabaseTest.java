@@ -130,7 +130,8 @@ class DamagedDatabaseTest extends OutageScenario {
 
       awaitSilentWarningAbout(north, others);
       assertAlertAndStopWork(line);
-      others.forEach(each -> assertThat(data.resolve(each + ".damaged")).doesNotExist());
+      assertThat(data.resolve("messages.db.damaged")).doesNotExist();
+      assertThat(data.resolve("proximity.db.damaged")).doesNotExist();
     }
   }
 }

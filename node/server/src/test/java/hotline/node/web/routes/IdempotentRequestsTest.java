@@ -26,6 +26,7 @@ import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -165,7 +166,8 @@ class IdempotentRequestsTest {
         PrivateStore.open(
             line.dataFolder(SOUTH).resolve("private.db"),
             NodeDatabase.Opener.FILE_OPENER,
-            _ -> Optional.empty())) {
+            _ -> Optional.empty(),
+            InstantSource.system())) {
       var entity = new EntityId(HexFormat.of().parseHex(requireNonNull(keyed.entity())));
       store
           .declarationKeys()

@@ -4,9 +4,6 @@ import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
 import hotline.api.view.traffic.PositionViews.SharedTraffic;
 import hotline.line.disclosure.Document;
-import hotline.line.terms.Retention;
-import hotline.line.terms.Terms;
-import hotline.line.terms.TermsDefaults;
 import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
 import hotline.node.watch.WatchContext;
@@ -61,8 +58,7 @@ final class PositionHistory implements Closeable {
   private record Queued(Instant at, Document document) {}
 
   private final InstantSource clock;
-  private final InstantSource settledClock;
-  private final Supplier<Optional<Terms>> terms;
+  private final Supplier<Instant> retentionStart;
   private final long freeDiskBytesMin;
   private final NodeDatabase.Opener opener;
   private final Path dataFolder;
@@ -77,8 +73,7 @@ final class PositionHistory implements Closeable {
     this(
         context.config().data(),
         context.clock(),
-        context.settledClock(),
-        context::terms,
+        context::retentionStart,
         opener,
         FREE_DISK_BYTES_MIN);
   }
@@ -86,14 +81,12 @@ final class PositionHistory implements Closeable {
   PositionHistory(
       Path dataFolder,
       InstantSource clock,
-      InstantSource settledClock,
-      Supplier<Optional<Terms>> terms,
+      Supplier<Instant> retentionStart,
       NodeDatabase.Opener opener,
       long freeDiskBytesMin) {
     this.dataFolder = dataFolder;
     this.clock = clock;
-    this.settledClock = settledClock;
-    this.terms = terms;
+    this.retentionStart = retentionStart;
     this.opener = opener;
     this.freeDiskBytesMin = freeDiskBytesMin;
     file = dataFolder.resolve("positions.db");
@@ -190,10 +183,7 @@ final class PositionHistory implements Closeable {
 
   /** Deletes what has expired. A full file loses items of its largest source, and of no other. */
   private void deleteOldItems(NodeDatabase opened) throws IOException {
-    Retention retention =
-        terms.get().map(each -> each.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
-    opened.executeUpdate(
-        "DELETE FROM item WHERE at < ?", settledClock.millis() - retention.privateUs() / 1_000);
+    opened.executeUpdate("DELETE FROM item WHERE at < ?", retentionStart.get().toEpochMilli());
     if (opened.usedBytes() > FILE_BYTES_MAX) {
       opened.executeUpdate(
           """

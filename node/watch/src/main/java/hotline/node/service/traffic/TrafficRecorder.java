@@ -4,12 +4,9 @@ import hotline.api.alarm.WarningKind;
 import hotline.api.query.AlertApi;
 import hotline.api.query.Past;
 import hotline.api.query.TrafficApi;
-import hotline.line.terms.Retention;
-import hotline.line.terms.TermsDefaults;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
-import hotline.node.clock.SettledClock;
 import hotline.node.service.common.ViewContext;
 import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
@@ -20,10 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +36,7 @@ public final class TrafficRecorder implements Closeable {
   private static final long FREE_DISK_BYTES_MIN = 256L << 20;
 
   private final ViewContext context;
-  private final SettledClock settledClock;
+  private final Supplier<Instant> retentionStart;
   private final Threads threads;
   private final Warnings warnings;
   private final NodeDatabase.Opener databaseOpener;
@@ -49,12 +46,12 @@ public final class TrafficRecorder implements Closeable {
 
   public TrafficRecorder(
       ViewContext context,
-      SettledClock settledClock,
+      Supplier<Instant> retentionStart,
       Threads threads,
       Warnings warnings,
       NodeDatabase.Opener databaseOpener) {
     this.context = context;
-    this.settledClock = settledClock;
+    this.retentionStart = retentionStart;
     this.threads = threads;
     this.warnings = warnings;
     this.databaseOpener = databaseOpener;
@@ -99,7 +96,7 @@ public final class TrafficRecorder implements Closeable {
       // The traffic history may use at most half of the sum of its current size and the free disk
       // space.
       if (currentHistory.deleteOldestSnapshots(
-          retentionStart(), (Files.size(databaseFile) + freeBytes) / 2)) {
+          retentionStart.get(), (Files.size(databaseFile) + freeBytes) / 2)) {
         warnings.clear(WarningKind.TRAFFIC_NOT_RECORDED);
       } else {
         warnings.raise(WarningKind.TRAFFIC_NOT_RECORDED, Sentence.of("replay.kept-shorter"));
@@ -112,13 +109,6 @@ public final class TrafficRecorder implements Closeable {
       reportFailure(e);
       return Duration.ofMinutes(1);
     }
-  }
-
-  /** Returns the start of the period for which the terms require tracks to be retained. */
-  private Instant retentionStart() {
-    Retention retention =
-        context.terms().map(terms -> terms.get(Retention.CLAUSE)).orElse(TermsDefaults.RETENTION);
-    return settledClock.instant().minus(retention.privateUs(), ChronoUnit.MICROS);
   }
 
   /** Returns the traffic at an instant, or empty if none was recorded or it cannot be read. */

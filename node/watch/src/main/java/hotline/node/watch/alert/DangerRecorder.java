@@ -3,9 +3,6 @@ package hotline.node.watch.alert;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.TodoApi;
 import hotline.api.view.traffic.AlertViews;
-import hotline.line.terms.Retention;
-import hotline.line.terms.Terms;
-import hotline.line.terms.TermsDefaults;
 import hotline.node.base.DiskThread;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
@@ -29,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
@@ -61,7 +59,7 @@ public final class DangerRecorder implements Closeable {
   private final WatchInventory inventory;
   private final Loop loop;
   private final DiskThread requestWriter;
-  private volatile Supplier<Optional<Terms>> terms = Optional::empty;
+  private volatile Supplier<Instant> retentionStart = () -> Instant.EPOCH;
   private volatile @Nullable DangerStore store;
 
   /** Why the earlier dangers are unknown. Nothing is then stored, since it could replace them. */
@@ -113,9 +111,8 @@ public final class DangerRecorder implements Closeable {
    *
    * @param nowUs the time on the clock of the tracks
    */
-  public synchronized void open(
-      Supplier<Optional<Terms>> termsInForce, boolean hasFeeds, long nowUs) {
-    terms = termsInForce;
+  public synchronized void open(Supplier<Instant> startOfRetention, boolean hasFeeds, long nowUs) {
+    retentionStart = startOfRetention;
     if (hasFeeds || Files.exists(file) || inventory.exists()) {
       if (!isRestored) {
         restore(nowUs);
@@ -228,13 +225,7 @@ public final class DangerRecorder implements Closeable {
         savedSummary = summary;
       }
       if (isUpkeep) {
-        opened.deleteBefore(
-            Micros.fromInstant(settledClock.instant())
-                - terms
-                    .get()
-                    .map(each -> each.get(Retention.CLAUSE))
-                    .orElse(TermsDefaults.RETENTION)
-                    .privateUs());
+        opened.deleteBefore(Micros.fromInstant(retentionStart.get()));
       }
       warnings.clear(WarningKind.ALERTS_NOT_STORED);
       return true;

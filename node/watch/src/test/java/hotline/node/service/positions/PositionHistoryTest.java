@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,8 +28,7 @@ class PositionHistoryTest {
     return new PositionHistory(
         folder,
         InstantSource.fixed(now),
-        InstantSource.fixed(now),
-        Optional::empty,
+        () -> now.minus(TermsDefaults.RETENTION.privateUs(), ChronoUnit.MICROS),
         NodeDatabase.Opener.FILE_OPENER,
         freeDiskBytesMin);
   }

@@ -30,7 +30,8 @@ final class ScopeTable {
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /take-offs /notices/*/take-off /notices/*/take-off-time /conflicts/*/arrangement
       /notices/*/private-state
-      /pilot-instructions /disclosures/totals /notices/*/disclosures /notices/*/exact /notices/*/levels
+      /pilot-instructions /disclosures/totals /disclosures/gap
+      /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
       /points /points/csv
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
