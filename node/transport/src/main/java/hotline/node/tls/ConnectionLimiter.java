@@ -114,6 +114,11 @@ public final class ConnectionLimiter implements Closeable {
       }
     }
 
+    /** Stops counting the connection as its owner's, because it will carry no further request. */
+    public void clearOwner() {
+      setOwner(UNAUTHENTICATED_OWNER);
+    }
+
     /**
      * Assigns the connection to an authenticated party, or refuses it if the party has too many.
      */

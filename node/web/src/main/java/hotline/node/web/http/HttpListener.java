@@ -208,6 +208,7 @@ public final class HttpListener {
   public void stop() {
     isStopping = true;
     try {
+      WebSocketConnection.closeAll(server);
       server.stop();
     } catch (TimeoutException e) {
       LOG.debug("requests were still running when the port was closed", e);

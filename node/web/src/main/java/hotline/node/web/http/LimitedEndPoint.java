@@ -109,6 +109,13 @@ final class LimitedEndPoint extends SocketChannelEndPoint {
     return filled;
   }
 
+  /** Jetty has ended the connection, but keeps it open until the client closes it too. */
+  @Override
+  protected void doShutdownOutput() {
+    limits.clearOwner();
+    super.doShutdownOutput();
+  }
+
   @Override
   protected void needsFillInterest() {
     synchronized (lock) {

@@ -1,5 +1,6 @@
 package hotline.node.web.http;
 
+import hotline.api.RefusalCodes;
 import hotline.node.base.RequestMemory;
 import hotline.node.peer.LinkLimits;
 import java.io.IOException;
@@ -41,6 +42,9 @@ final class RequestBody extends InputStream {
    * allows for the overhead of a body that arrives in many small chunks.
    */
   private static final int BODY_OVERHEAD_FACTOR = 8;
+
+  /** The largest amount of data that TLS holds back until all of it has arrived. */
+  private static final int TLS_RECORD_BYTES_MAX = 16_384;
 
   private static final int DISCARD_BUFFER_BYTES = 32_768;
 
@@ -84,6 +88,11 @@ final class RequestBody extends InputStream {
     memoryBytesPerBodyByte = memoryFactor;
     slowLinkAllowed = extendForSlowLink;
     deadlineNs = System.nanoTime() + endPoint.requestTimeout().toNanos();
+    if (extendForSlowLink) {
+      // Bytes extend the timeout only once they are decrypted, so it must stay one record ahead.
+      long expectedBytes = request.getLength() < 0 ? sizeLimit : request.getLength();
+      extendDeadline(Math.min(expectedBytes, TLS_RECORD_BYTES_MAX));
+    }
     // Refuse at once a body whose declared length exceeds the whole memory budget, regardless of
     // what other requests are using.
     long declaredBytes = Math.clamp(request.getLength(), 0, sizeLimit);
@@ -130,7 +139,11 @@ final class RequestBody extends InputStream {
         arrival.block();
       }
     } else if (Content.Chunk.isFailure(chunk)) {
-      // Jetty reports a malformed chunk in the same way as a lost connection.
+      // Jetty reports a malformed chunk in the same way as its own stop and a lost connection. Only
+      // the first may get status 400, after which a caller does not try again.
+      if (request.getConnectionMetaData().getConnector().isShutdown()) {
+        throw Problem.newException(503, RefusalCodes.STOPPING, "The node is shutting down.");
+      }
       if (http.getEndPoint().isInputShutdown()) {
         throw new IOException("the client timed out or disconnected", chunk.getFailure());
       }
@@ -149,12 +162,16 @@ final class RequestBody extends InputStream {
       throw BodyReader.tooLargeException(maxBytes);
     }
     if (slowLinkAllowed) {
-      deadlineNs += LinkLimits.transferTimeAtLowestRate(newBytes).toNanos();
+      extendDeadline(newBytes);
     }
     if (chargedBytes > SMALL_BODY_BYTES_MAX) {
       throttle(newBytes);
       RequestMemory.current().resize(chargedBytes * memoryBytesPerBodyByte);
     }
+  }
+
+  private void extendDeadline(long bytes) {
+    deadlineNs += LinkLimits.transferTimeAtLowestRate(bytes).toNanos();
   }
 
   /**

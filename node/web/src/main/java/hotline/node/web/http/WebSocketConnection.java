@@ -69,6 +69,13 @@ public final class WebSocketConnection {
     container.setIdleTimeout(Duration.ZERO);
   }
 
+  /** Closes a server's WebSockets normally. Jetty's own stop would use another close code. */
+  static void closeAll(Server server) {
+    for (Session each : ServerWebSocketContainer.ensure(server).getOpenSessions()) {
+      each.close(StatusCode.NORMAL, null, Callback.NOOP);
+    }
+  }
+
   /**
    * Completes the handshake. The conversation begins when the route returns, which must then send
    * no response.

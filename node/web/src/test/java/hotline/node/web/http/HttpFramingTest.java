@@ -38,8 +38,7 @@ class HttpFramingTest {
             connections,
             requestTimeout,
             1 << 20,
-            exchange ->
-                HttpAdapter.handlePeerRequest(exchange, () -> echo(exchange.toWebRequest())));
+            exchange -> HttpAdapter.handlePeerRequest(exchange, () -> echo(exchange)));
     listener.start();
     stopListener = listener::stop;
     socket.setSendBufferSize(8_192);
@@ -47,8 +46,13 @@ class HttpFramingTest {
     socket.setSoTimeout(60_000);
   }
 
-  private static WebResponse echo(WebRequest request) {
-    String body = new String(BodyReader.read(request, 100), ISO_8859_1);
+  private static WebResponse echo(Exchange exchange) {
+    WebRequest request = exchange.toWebRequest();
+    boolean isSlowLink = request.path().equals("/slow");
+    if (isSlowLink) {
+      exchange.allowSlowLink();
+    }
+    String body = new String(BodyReader.read(request, isSlowLink ? 16_384 : 100), ISO_8859_1);
     return WebResponse.text(200, "<" + request.path() + " " + body + ">");
   }
 
@@ -146,6 +150,21 @@ class HttpFramingTest {
     socket.setSoTimeout(100);
     assertThat(Stream.generate(this::isClosedAfterOneMoreByte).limit(200).anyMatch(each -> each))
         .isTrue();
+  }
+
+  /** TLS delivers nothing until a whole record has arrived, which takes 14 s at 9.6 kbit/s. */
+  @GateTest
+  @Test
+  void bodyOnASlowLinkMayArriveInOnePieceAfterTheTimeout() throws IOException {
+    connect(Duration.ofSeconds(1));
+    send("POST /slow" + HEAD + "Expect: 100-continue\r\nContent-Length: 16384\r\n\r\n");
+    assertThat(readThrough("\r\n\r\n")).startsWith("HTTP/1.1 100");
+    try (Socket later = new Socket(LOOPBACK, socket.getPort())) {
+      later.getOutputStream().write(("GET /" + HEAD).getBytes(ISO_8859_1));
+      assertThat(later.getInputStream().read()).as("the timeout has passed").isEqualTo(-1);
+    }
+    send("x".repeat(16_384));
+    assertThat(readThrough(">")).startsWith("HTTP/1.1 200");
   }
 
   private boolean isClosedAfterOneMoreByte() {
