@@ -24,8 +24,9 @@ propose_change() {
 
 chapter "a new line, by hotline setup"
 phrase() { sha256sum <"shared/$1" | cut -c1-64; }
-north setup --party north --address 192.0.2.7
-south setup --party south --address 192.0.2.8 --host north --follow https://192.0.2.7:8501
+north setup --party north --address 192.0.2.7 --disclosure exact
+south setup --party south --address 192.0.2.8 --disclosure exact \
+  --host north --follow https://192.0.2.7:8501
 north setup south.party --phrase "$(phrase south.party)"
 south setup north.line --phrase "$(phrase north.line)"
 on north systemctl start hotline

@@ -46,7 +46,8 @@ final class MultiProcessLine implements Closeable {
       int pagePort = FreePort.next();
       nodes.put(from, new NodeSubprocess(from, folder.resolve(from), pagePort, world));
       List<String> args =
-          commandArguments("party export --party " + from + " --host " + HOST_PARTY, from);
+          commandArguments(
+              "party export --disclosure exact --party " + from + " --host " + HOST_PARTY, from);
       args.addAll(List.of("--listen", "127.0.0.1:" + pagePort, "--out", exchangeFilePath(from)));
       args.addAll(List.of("--peer-listen", "127.0.0.1:" + peerPorts.get(from)));
       for (String to : otherParties(from)) {

@@ -22,12 +22,14 @@ class AgreedLineFileTest {
   @BeforeEach
   void exchangePartyFiles() {
     Cli.runSuccessfully(
-        "party export --party south --data",
+        "party export --disclosure exact --party south --data",
         temp.resolve("south"),
         "--out",
         temp.resolve("south.party"));
     Cli.runSuccessfully(
-        "party add --party north --data", temp.resolve("north"), temp.resolve("south.party"));
+        "party add --disclosure exact --party north --data",
+        temp.resolve("north"),
+        temp.resolve("south.party"));
   }
 
   /** Formats the longitude and latitude of 500 points that meander eastwards. */

@@ -18,7 +18,8 @@ class DataFolderVariableTest {
   @ValueSource(strings = {"up", "witness"})
   void variableReplacesTheFlag(String command) throws Exception {
     ProcessBuilder builder =
-        NodeSubprocess.hotlineProcessBuilder(command, "--party", "north", "--until-input-ends");
+        NodeSubprocess.hotlineProcessBuilder(
+            command, "--party=north", "--disclosure=exact", "--until-input-ends");
     builder.environment().remove("HOTLINE_DATA");
     assertThat(outputOf(builder)).contains("--data");
 

@@ -42,7 +42,7 @@ class ExamplePeerWithNodeTest {
     assertThat(startPeer("init", south.toString(), "south", "https://" + freeAddress()).waitFor())
         .isZero();
     runSuccessfully(
-        "setup --party north --address 127.0.0.1 --listen " + freeAddress(),
+        "setup --disclosure exact --party north --address 127.0.0.1 --listen " + freeAddress(),
         "--peer-listen " + freeAddress() + " --data",
         north,
         "--out",

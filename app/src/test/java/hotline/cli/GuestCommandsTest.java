@@ -33,7 +33,7 @@ class GuestCommandsTest {
     Path data = temp.resolve(name);
     String host = TwoPartyLine.apiAddress(line.northData);
     runSuccessfully(
-        "party export --host north --party",
+        "party export --disclosure exact --host north --party",
         name,
         "--data",
         data,

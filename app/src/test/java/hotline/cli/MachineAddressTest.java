@@ -24,7 +24,7 @@ class MachineAddressTest {
     data = temp.resolve("north");
     var _ =
         Cli.runSuccessfully(
-            "party export --party north --url https://127.0.0.1:1 --peer-listen 127.0.0.1:1 --data",
+            "party export --disclosure exact --party north --url https://127.0.0.1:1 --peer-listen 127.0.0.1:1 --data",
             data,
             "--out",
             temp.resolve("north.party"));

@@ -43,7 +43,7 @@ class ReleasedCommandsTest {
   @Test
   void exitCodesAreUnchanged() {
     assertThat(Cli.run("--version").code()).isZero();
-    assertThat(Cli.run("up --party north --data", temp).code())
+    assertThat(Cli.run("up --disclosure exact --party north --data", temp).code())
         .as("the party has not joined a line yet")
         .isEqualTo(1);
     assertThat(Cli.run("notice shout").code()).isEqualTo(2);

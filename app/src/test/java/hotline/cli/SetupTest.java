@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.cli.setup.PartyFolder;
+import hotline.node.config.Disclosure;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.wiring.Node;
@@ -77,7 +78,7 @@ class SetupTest {
     Cli.CommandResult interactiveRun;
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String answers =
-          "South!\nsouth\n0.0.0.0\n127.0.0.1\n%d\n%d\nten\n%d\nnorth\n127.0.0.1:%d\n"
+          "South!\nsouth\n0.0.0.0\n127.0.0.1\n%d\n%d\nten\n%d\nnorth\nexact\n127.0.0.1:%d\n"
               .formatted(taken.getLocalPort(), FreePort.next(), FreePort.next(), hostPort);
       interactiveRun =
           runWithInput(answers, setupCommand("south"), "--out", tempPath("south.party"));
@@ -204,7 +205,7 @@ class SetupTest {
         new Cli.ArgumentGroup(setupCommand("south"), "--out", tempPath("south.party"));
     assertThat(runSuccessfully(again).err()).contains("host = \"north\"", "--ask");
 
-    Cli.CommandResult corrected = runWithInput("\n\n\nnord\n\n", again, "--ask");
+    Cli.CommandResult corrected = runWithInput("\n\n\nnord\n\n\n", again, "--ask");
     assertThat(corrected.code()).as(corrected.err()).isEqualTo(ExitCode.SUCCESS);
     assertThat(corrected.err()).contains("[north]", "[https://127.0.0.1:" + hostPort + "]");
     NodeConfig after = loadSettings("south");
@@ -218,14 +219,66 @@ class SetupTest {
   }
 
   @Test
+  void noCommandCreatesAPartyThatHasNotChosenBetweenExactAndBroad() throws IOException {
+    Path data = tempPath("north");
+    String file = tempPath("file").toString();
+    for (String command :
+        List.of(
+            "setup --address 127.0.0.1",
+            "up",
+            "party export --out " + file,
+            "key restore --root " + file)) {
+      Cli.CommandResult refused = Cli.run(command, "--party north --data", data);
+      assertThat(refused.code()).as(command).isNotZero();
+      assertThat(refused.err()).as(command).contains("--disclosure exact", "--disclosure broad");
+      assertThat(data).as(command).doesNotExist();
+    }
+
+    Files.writeString(Files.createDirectory(data).resolve("hotline.toml"), "party = 'north'");
+    assertThat(
+            runExpectingRefusal("party export --disclosure broad --out", file, "--data", data)
+                .err())
+        .as("the flag would not be stored")
+        .contains("Set disclosure");
+    assertThat(data.resolve("keys")).doesNotExist();
+  }
+
+  @Test
+  void enterDoesNotChooseBetweenExactAndBroad() throws IOException {
+    String answers =
+        "north\n127.0.0.1\n%d\n%d\nnorth\n\n".formatted(FreePort.next(), FreePort.next());
+
+    Cli.CommandResult unanswered = runWithInput(answers, setupCommand("north"));
+    assertThat(unanswered.code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(unanswered.err())
+        .contains("whole routes", "as many conflicts", "Answer exact or broad.");
+    assertThat(tempPath("north")).doesNotExist();
+
+    assertThat(runWithInput(answers + "broad\n", setupCommand("north")).code()).isZero();
+    assertThat(loadSettings("north").disclosure()).isEqualTo(Disclosure.BROAD);
+  }
+
+  @Test
+  void existingFolderWithoutTheSettingRemainsExact() throws IOException {
+    setUpParty("north");
+    Path settings = tempPath("north/hotline.toml");
+    Files.writeString(settings, Files.readString(settings).replace("\ndisclosure =", "\n#"));
+
+    runSuccessfully("party list --data", tempPath("north"));
+    assertThat(NodeConfigFile.readFrom(tempPath("north")).values().has("disclosure")).isFalse();
+    assertThat(loadSettings("north").disclosure()).isEqualTo(Disclosure.EXACT);
+  }
+
+  @Test
   void failedCheckWritesNothing() throws IOException {
-    assertThat(runExpectingRefusal(setupCommand("north"), "--party north").err())
+    assertThat(runExpectingRefusal(setupCommand("north"), "--party north --disclosure exact").err())
         .contains("--address NAME");
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Cli.CommandResult result =
           Cli.run(
               setupCommand("north"),
-              "--json --party north --address 127.0.0.1 --listen " + freeAddress(),
+              "--json --disclosure exact --party north --address 127.0.0.1 --listen "
+                  + freeAddress(),
               "--peer-listen 127.0.0.1:" + taken.getLocalPort());
       assertThat(result.code()).isEqualTo(ExitCode.REFUSED);
       assertThat(hasElementWithField(result.outputAsJson().get("checks"), "result", "FAIL"))
@@ -255,7 +308,8 @@ class SetupTest {
   private Cli.CommandResult setUpParty(String folder, String party) throws IOException {
     return runSuccessfully(
         setupCommand(folder),
-        "--party %s --address 127.0.0.1 --listen %s".formatted(party, freeAddress()),
+        "--disclosure exact --party %s --address 127.0.0.1 --listen %s"
+            .formatted(party, freeAddress()),
         party.equals("north")
             ? "--peer-listen 127.0.0.1:" + hostPort
             : "--peer-listen %s --host north --follow https://127.0.0.1:%d"
@@ -291,7 +345,7 @@ class SetupTest {
   void telephoneNumberIsAskedForAndCanBeChangedLater() throws Exception {
     setUpParty("north");
     String answers =
-        "south\n127.0.0.1\n%d\n%d\nnorth\n127.0.0.1:%d\nask Boris\n+41 22 555 0142\n"
+        "south\n127.0.0.1\n%d\n%d\nnorth\nexact\n127.0.0.1:%d\nask Boris\n+41 22 555 0142\n"
             .formatted(FreePort.next(), FreePort.next(), hostPort);
     assertThat(runWithInput(answers, setupCommand("south"), "--out", tempPath("south.party")).err())
         .contains("Give the number in digits");

@@ -49,7 +49,7 @@ class StartupFailureTest {
   @Test
   void upCommandWithoutLineExplainsHowToCreateOne() {
     Path fresh = temp.resolve("fresh");
-    Cli.CommandResult result = Cli.run("up --party east --data", fresh);
+    Cli.CommandResult result = Cli.run("up --disclosure exact --party east --data", fresh);
     assertThat(result.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(result.out()).contains("party export", "party add", "line found", "line join");
     assertThat(fresh.resolve("hotline.toml")).content().contains("party = \"east\"");
@@ -189,11 +189,12 @@ class StartupFailureTest {
     Path silent = temp.resolve("silent");
     Path file = line.scratchFile("silent");
     Cli.CommandResult exported =
-        runSuccessfully("party export --party silent --data", silent, "--out", file);
+        runSuccessfully(
+            "party export --disclosure exact --party silent --data", silent, "--out", file);
     assertThat(exported.out()).contains("names no address");
     Path east = temp.resolve("east");
     runSuccessfully(
-        "party export --party east --listen",
+        "party export --disclosure exact --party east --listen",
         TwoPartyLine.freeAddress(),
         "--data",
         east,

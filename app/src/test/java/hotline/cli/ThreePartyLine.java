@@ -55,7 +55,8 @@ final class ThreePartyLine implements AutoCloseable {
     for (String party : List.of("north", "south", "east")) {
       run(
           party,
-          "setup --party %s --address 127.0.0.1 --listen %s".formatted(party, freeAddress()),
+          "setup --disclosure exact --party %s --address 127.0.0.1 --listen %s"
+              .formatted(party, freeAddress()),
           party.equals("north")
               ? "--peer-listen " + hostAddress
               : "--peer-listen %s --host north --follow https://%s"

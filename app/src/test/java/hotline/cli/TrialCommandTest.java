@@ -207,8 +207,11 @@ class TrialCommandTest {
     Path real = temp.resolve("real");
     Path other = temp.resolve("other.party");
     Cli.runSuccessfully(
-        "party export --party stand-in --data", temp.resolve("other"), "--out", other);
-    Cli.runSuccessfully("party add --party trial --data", real, other);
+        "party export --disclosure exact --party stand-in --data",
+        temp.resolve("other"),
+        "--out",
+        other);
+    Cli.runSuccessfully("party add --disclosure exact --party trial --data", real, other);
     Cli.runSuccessfully(
         "line found Trial --data", real, "--out", real.resolve(TrialMark.FILE_NAME));
     assertThat(Cli.runExpectingRefusal("trial", recording(), "--data", real).err())

@@ -55,9 +55,13 @@ public final class TwoPartyLine implements AutoCloseable {
     this.northData = folder.resolve("north");
     this.southData = folder.resolve("south");
     runSuccessfully(
-        "party export --party north --data", northData, northFlags, "--out", scratchFile("north"));
+        "party export --disclosure exact --party north --data",
+        northData,
+        northFlags,
+        "--out",
+        scratchFile("north"));
     runSuccessfully(
-        "party export --party south --host north --data",
+        "party export --disclosure exact --party south --host north --data",
         southData,
         southFlags,
         "--out",

@@ -71,7 +71,7 @@ class UsageTest {
       assertThat(result.err()).startsWith("hotline: ").doesNotContain("Exception", "null");
       assertThat(result.out()).isEmpty();
     }
-    assertThat(Cli.run("up --party north --data", file).err())
+    assertThat(Cli.run("up --disclosure exact --party north --data", file).err())
         .contains("Cannot write in " + file + ": give a writable folder");
   }
 

@@ -68,7 +68,7 @@ final class EveryFeatureWriter {
           party.equals("north") ? host : freeAddress() + " --host north --follow https://" + host;
       site.run(
           party,
-          "setup --party %s --address 127.0.0.1 --listen %s --peer-listen %s --out FOLDER/%s.party"
+          "setup --disclosure exact --party %s --address 127.0.0.1 --listen %s --peer-listen %s --out FOLDER/%s.party"
               .formatted(party, freeAddress(), role, party));
     }
     site.run(

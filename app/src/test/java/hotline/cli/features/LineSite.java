@@ -111,7 +111,7 @@ final class LineSite implements Closeable {
     String hostPages = freeAddress();
     String follower = freeAddress();
     String export =
-        "party export --party %1$s --address 127.0.0.1 --out FOLDER/%1$s.party"
+        "party export --disclosure exact --party %1$s --address 127.0.0.1 --out FOLDER/%1$s.party"
             + " --listen %2$s --peer-listen %3$s";
     run("east", export.formatted("east", hostPages, hostAddress));
     run(

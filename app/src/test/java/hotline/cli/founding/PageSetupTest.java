@@ -45,7 +45,7 @@ class PageSetupTest {
 
   private Cli.ArgumentGroup setup() {
     return new Cli.ArgumentGroup(
-        "setup --party north --address 127.0.0.1 --data",
+        "setup --disclosure exact --party north --address 127.0.0.1 --data",
         data(),
         "--listen 127.0.0.1:%d --peer-listen 127.0.0.1:%d".formatted(port, peerPort));
   }
@@ -63,7 +63,7 @@ class PageSetupTest {
   void scriptWithoutTheNewFlagsGetsLocalPagesAndNoAccount() throws IOException {
     runSuccessfully(setup());
     assertThat(NodeConfigFile.readFrom(data()).values().propertyNames())
-        .containsExactlyInAnyOrder("party", "addresses", "listen", "peer-listen");
+        .containsExactlyInAnyOrder("party", "addresses", "listen", "peer-listen", "disclosure");
     assertThat(Accounts.inDataFolder(data()).requiresSignIn()).isFalse();
   }
 

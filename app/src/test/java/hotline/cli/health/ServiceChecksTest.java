@@ -45,7 +45,11 @@ class ServiceChecksTest {
 
   @Test
   void onlyTheFlagAddsTheChecksAndTheRootKeyMustLeave(@TempDir Path safe) {
-    Cli.runSuccessfully("party export --party north --data", data, "--out", safe.resolve("party"));
+    Cli.runSuccessfully(
+        "party export --disclosure exact --party north --data",
+        data,
+        "--out",
+        safe.resolve("party"));
     assertThat(Cli.run("check --data", data).out()).doesNotContain("root-key", "pager");
     assertThat(Cli.run("check --service --data", data).out())
         .contains("fail  accounts", "warn  https", "fail  root-key", "fail  backup", "fail  pager")
@@ -126,7 +130,11 @@ class ServiceChecksTest {
 
   @Test
   void missingFeedIsANoteThatDoesNotFailAStrictCheck() {
-    Cli.runSuccessfully("party export --party north --data", data, "--out", data.resolve("party"));
+    Cli.runSuccessfully(
+        "party export --disclosure exact --party north --data",
+        data,
+        "--out",
+        data.resolve("party"));
     assertThat(Cli.run("check --service --data", data).out())
         .containsPattern("fine  feed +Note: No feed");
     assertThat(Cli.run("check --service --without-feed --data", data).out())
@@ -149,7 +157,11 @@ class ServiceChecksTest {
 
   @Test
   void everyPartThatCannotBeStartedFails() throws IOException {
-    Cli.runSuccessfully("party export --party north --data", data, "--out", data.resolve("party"));
+    Cli.runSuccessfully(
+        "party export --disclosure exact --party north --data",
+        data,
+        "--out",
+        data.resolve("party"));
     Files.writeString(
         data.resolve("hotline.toml"),
         """

@@ -26,7 +26,7 @@ class PartyCommandsTest {
   private Path startEastAsGuest(TwoPartyLine line) throws IOException {
     Path east = temp.resolve("east");
     runSuccessfully(
-        "party export --party east --host north --data",
+        "party export --disclosure exact --party east --host north --data",
         east,
         "--listen",
         TwoPartyLine.freeAddress(),

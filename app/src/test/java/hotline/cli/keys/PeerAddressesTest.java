@@ -31,7 +31,7 @@ class PeerAddressesTest {
     Path file = temp.resolve("north.party");
     Path south = temp.resolve("south");
     runSuccessfully(
-        "party export --party north --url "
+        "party export --disclosure exact --party north --url "
             + FIRST_HOST_URL
             + " --url "
             + SECOND_HOST_URL
@@ -39,7 +39,7 @@ class PeerAddressesTest {
         temp.resolve("north"),
         "--out",
         file);
-    runSuccessfully("party add --party south --data", south, file);
+    runSuccessfully("party add --disclosure exact --party south --data", south, file);
 
     assertThat(resolveHostAddresses(south, FIRST_HOST_URL))
         .containsExactly(FIRST_HOST_URL, SECOND_HOST_URL);

@@ -46,7 +46,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "setup",
-    footer = "hotline setup --data north --party north --address 192.0.2.7",
+    footer = "hotline setup --data north --party north --address 192.0.2.7 --disclosure broad",
     description = {
       "Sets up this party and connects it to the others. Each run ends by printing the next step.",
       "Without a file, it asks for the settings, checks them and creates the keys. On a terminal,"
@@ -152,8 +152,9 @@ public final class SetupCommand implements Callable<Integer> {
             && dialog.isOnTerminal()
             && Stream.of("tls", "listen")
                 .allMatch(key -> given.values().path(key).equals(stored.values().path(key)));
-    PageOptions.Choice choice =
-        pages.choose(dialog, data, obtainSettings(data, dialog, asks), asksForPages);
+    NodeConfigFile answers = obtainSettings(data, dialog, asks);
+    NodeSettings.requireDisclosure(answers);
+    PageOptions.Choice choice = pages.choose(dialog, data, answers, asksForPages);
     NodeConfigFile allSettings = choice.settings();
     NodeConfig config = allSettings.toNodeConfig(data);
     config.requireTlsUnlessLoopback();

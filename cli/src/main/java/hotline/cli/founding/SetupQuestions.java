@@ -2,6 +2,7 @@ package hotline.cli.founding;
 
 import hotline.cli.health.HealthFinding;
 import hotline.cli.print.Output;
+import hotline.cli.setup.NodeSettings;
 import hotline.line.disclosure.PartyFile;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
@@ -19,7 +20,7 @@ final class SetupQuestions {
 
   /** The settings that are asked for, apart from the party. */
   private static final List<String> ASKED_KEYS =
-      List.of("addresses", "peer-listen", "listen", "host", "follow");
+      List.of("addresses", "peer-listen", "listen", "host", "disclosure", "follow");
 
   private final Dialog dialog;
   private final Path data;
@@ -121,10 +122,7 @@ final class SetupQuestions {
               name -> NodeConfigFile.forParty(name).toNodeConfig(data).party());
       settings = host.equals(party) ? settings : settings.withSetting("host", host);
     }
-    // The question is asked only on a terminal, because a script that was written for an earlier
-    // release does not expect it.
-    if (dialog.isOnTerminal()
-        && (!settings.values().has("disclosure") || earlier.values().has("party"))) {
+    if (!settings.values().has("disclosure")) {
       askForDisclosure();
     }
     String host = settings.values().path("host").asString(party);
@@ -140,12 +138,16 @@ final class SetupQuestions {
     return settings;
   }
 
-  /** Asks whether new flights are exact or broad by default. */
+  /**
+   * Asks whether new flights are exact or broad. Only an earlier answer is offered as a default.
+   */
   private void askForDisclosure() throws IOException {
+    dialog.output().printLine(NodeSettings.COST_OF_EXACT);
+    dialog.output().printLine(NodeSettings.COST_OF_BROAD);
     String choice =
         dialog.ask(
-            "May other parties learn the routes of your flights (exact), or only blocks of about 30 NM (broad)?",
-            settings.values().path("disclosure").asString("exact"),
+            "Are your flights exact or broad, unless an officer chooses otherwise?",
+            earlier.values().path("disclosure").asString(""),
             answer -> {
               if (!List.of("exact", "broad").contains(answer)) {
                 throw new IllegalArgumentException("Answer exact or broad.");

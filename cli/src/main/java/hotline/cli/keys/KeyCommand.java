@@ -178,7 +178,8 @@ public final class KeyCommand {
         "The root key stays on its medium. Afterwards, enrol the new node key and agree new terms"
             + " with the other parties."
       },
-      footer = "hotline key restore --data new --party south --root /media/stick/south.root")
+      footer =
+          "hotline key restore --data new --party south --disclosure broad --root /media/stick/south.root")
   int restore(
       @Mixin NodeOptions node,
       @Mixin NodeSettings settings,

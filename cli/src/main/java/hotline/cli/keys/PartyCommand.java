@@ -30,7 +30,7 @@ public final class PartyCommand {
   @Command(
       footer = {
         "hotline party export --data north --party north --listen 127.0.0.1:8401",
-        "--out north.party"
+        "--disclosure broad --out north.party"
       },
       description =
           "Writes this party's file for the other parties, and creates its keys if there are none.")

@@ -3,6 +3,7 @@ package hotline.cli.setup;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.config.SettingKey;
+import hotline.node.keys.LineFolder;
 import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -21,6 +22,13 @@ import picocli.CommandLine.Spec;
  * overrides the default.
  */
 public final class NodeSettings {
+  public static final String COST_OF_EXACT =
+      "If your flights are exact, any other party can obtain their whole routes, even without declaring a flight.";
+  public static final String COST_OF_BROAD =
+      "If they are broad, it learns only blocks of about 30 NM, but your officers have many times as many conflicts to resolve.";
+
+  private static final String DISCLOSURE_KEY = "disclosure";
+
   private final Map<String, OptionSpec> flags = new LinkedHashMap<>();
 
   @Spec
@@ -37,8 +45,8 @@ public final class NodeSettings {
   private static OptionSpec buildOption(SettingKey key) {
     List<String> flagAndLabel = List.of(key.setting().flag().split(" ", 2));
     String defaultValue = key.setting().defaultValue().replaceAll("[\\['\\]]|false", "");
-    String help =
-        key.setting().help() + (defaultValue.isEmpty() ? "" : " Default: " + defaultValue + ".");
+    boolean hasDefault = !defaultValue.isEmpty() && !key.name().equals(DISCLOSURE_KEY);
+    String help = key.setting().help() + (hasDefault ? " Default: " + defaultValue + "." : "");
     OptionSpec.Builder flag = OptionSpec.builder(flagAndLabel.getFirst()).type(key.type());
     if (key.type() == List.class || key.type() == Map.class) {
       flag.auxiliaryTypes(String.class, String.class);
@@ -77,6 +85,7 @@ public final class NodeSettings {
     } catch (IllegalArgumentException e) {
       throw new IOException(withSettingsFile(data, all, String.valueOf(e.getMessage())), e);
     }
+    requireDisclosureInNewFolder(data, all);
     try {
       Files.createDirectories(data);
       all.writeIfAbsent(data);
@@ -86,6 +95,34 @@ public final class NodeSettings {
       throw new IOException(StoredFiles.describeFileError(data, e), e);
     }
     return config;
+  }
+
+  /** Refuses settings in which nobody has chosen between exact and broad flights. */
+  public static void requireDisclosure(NodeConfigFile settings) throws IOException {
+    if (!settings.values().has(DISCLOSURE_KEY)) {
+      throw choiceMissing("Add --disclosure exact or --disclosure broad.");
+    }
+  }
+
+  /**
+   * Requires the choice before a settings file or the keys are created. Only a folder that already
+   * has both may lack it, and its flights are then exact.
+   */
+  private static void requireDisclosureInNewFolder(Path data, NodeConfigFile settings)
+      throws IOException {
+    Path file = data.resolve(NodeConfigFile.FILE_NAME);
+    if (!StoredFiles.exists(file)) {
+      requireDisclosure(settings);
+    } else if (!StoredFiles.exists(data.resolve("keys"))
+        && !StoredFiles.exists(data.resolve(LineFolder.GENESIS_FILE))
+        && !NodeConfigFile.readFrom(data).values().has(DISCLOSURE_KEY)) {
+      // A flag is not enough, because it is never written to an existing file.
+      throw choiceMissing("Set disclosure = \"exact\" or \"broad\" in " + file + ".");
+    }
+  }
+
+  private static IOException choiceMissing(String remedy) {
+    return new IOException(String.join(" ", remedy, COST_OF_EXACT, COST_OF_BROAD));
   }
 
   /**

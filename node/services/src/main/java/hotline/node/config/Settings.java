@@ -110,7 +110,8 @@ record Settings(
         String mode,
     @Setting(
             help =
-                "How new flights are declared unless an officer chooses: exact, or broad (only blocks).",
+                "How new flights are declared unless an officer chooses: exact, or broad (only blocks)."
+                    + " A new party must choose.",
             defaultValue = "'exact'",
             flag = "--disclosure exact|broad")
         String disclosure,
