@@ -39,11 +39,12 @@ pid=$(node_pid south)
 on south systemctl reload hotline
 eventually says 'the settings were read again' on south journalctl --no-pager -u hotline
 says "^$pid$" node_pid south
-backup=$(south backup --json --out /var/backups/hotline | jq -er .file)
+echo "a passphrase for the backup" >shared/passphrase
+backup=$(south backup --json --out /var/backups/hotline --passphrase-file passphrase | jq -er .file)
 on south systemctl stop hotline
 says '^0$' on south systemctl show -P ExecMainStatus hotline
 on south find /var/lib/hotline -mindepth 1 -delete
-south restore "$backup"
+south restore --passphrase-file passphrase "$backup"
 on south systemctl start hotline
 eventually in_step
 

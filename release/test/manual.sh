@@ -154,7 +154,7 @@ eventually in_step
 machine d 13
 eventually north host machine replace "$(member 11)" 192.0.2.7:8613
 
-backup=$(north backup --json --out /srv | jq -er .file)
+backup=$(north backup --plain-text --json --out /srv | jq -er .file)
 on north systemctl stop hotline
 on north find $data -mindepth 1 -delete
 south status suspend "North's desk is lost."

@@ -93,7 +93,7 @@ class GnuPgBackupTest {
                     "backup --data", data, "--out", temp, "--encrypt-to", path("old.pub"))
                 .err())
         .contains("has expired");
-    runSuccessfully("backup --data", data, "--out", path("plain.zip"));
+    runSuccessfully("backup --plain-text --data", data, "--out", path("plain.zip"));
     gpg("--rfc2440 --output unprotected.gpg --symmetric plain.zip");
     assertThat(
             runExpectingRefusal(

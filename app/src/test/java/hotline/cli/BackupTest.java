@@ -132,8 +132,10 @@ class BackupTest {
               }
             },
             Thread.ofPlatform()::start);
-    runSuccessfully("backup --data", line.northData, "--out", line.scratchFile("north.zip"));
-    runSuccessfully("backup --data", line.southData, "--out", line.scratchFile("south.zip"));
+    runSuccessfully(
+        "backup --plain-text --data", line.northData, "--out", line.scratchFile("north.zip"));
+    runSuccessfully(
+        "backup --plain-text --data", line.southData, "--out", line.scratchFile("south.zip"));
     sending.set(false);
     sender.join();
     assertThat(line.northData.resolve("order")).isNotEmptyDirectory();
@@ -179,11 +181,17 @@ class BackupTest {
   @Test
   void backupAndRestoreRefuseOverwritingAndDamagedArchives() throws IOException {
     TwoPartyLine line = new TwoPartyLine(temp);
-    Path file = Path.of(runForJson(line.northData, "backup --out " + temp).get("file").asString());
+    Path file =
+        Path.of(
+            runForJson(line.northData, "backup --plain-text --out " + temp).get("file").asString());
     byte[] good = Files.readAllBytes(file);
-    assertThat(runExpectingRefusal("backup --data", line.northData, "--out", file).err())
+    assertThat(
+            runExpectingRefusal("backup --plain-text --data", line.northData, "--out", file).err())
         .contains("already");
-    assertThat(runExpectingRefusal("backup --data", line.northData, "--out", line.northData).err())
+    assertThat(
+            runExpectingRefusal(
+                    "backup --plain-text --data", line.northData, "--out", line.northData)
+                .err())
         .contains("inside");
     assertThat(runExpectingRefusal("restore --data", line.southData, file).err())
         .contains("is not empty");
@@ -229,7 +237,7 @@ class BackupTest {
     TwoPartyLine line = new TwoPartyLine(temp);
     Path settings = line.northData.resolve("hotline.toml");
     Files.writeString(settings, "machine-listen = '127.0.0.1:8601'\n" + Files.readString(settings));
-    runSuccessfully("backup --data", line.northData, "--out", line.scratchFile("zip"));
+    runSuccessfully("backup --plain-text --data", line.northData, "--out", line.scratchFile("zip"));
     assertThat(
             runSuccessfully("restore --data", temp.resolve("new"), line.scratchFile("zip")).out())
         .contains("docs/operations/host-group.md");

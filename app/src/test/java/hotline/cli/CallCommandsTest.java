@@ -78,7 +78,7 @@ class CallCommandsTest {
           unpacked.resolve("it.call"));
 
       Path backup = line.scratchFile("backup");
-      runSuccessfully("backup --data", south, "--out", backup);
+      runSuccessfully("backup --plain-text --data", south, "--out", backup);
       line.stopNode(south);
       Path restored = folder.resolve("restored");
       runSuccessfully("restore --data", restored, backup);

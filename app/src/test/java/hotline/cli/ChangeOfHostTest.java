@@ -331,7 +331,7 @@ class ChangeOfHostTest {
       throws IOException {
     String reserve = "/former/" + old.lineId().substring(0, 16) + "/reserve";
     Files.createFile(line.path("south" + reserve));
-    line.run("south", "backup --out", line.path("backup.zip"));
+    line.run("south", "backup --plain-text --out", line.path("backup.zip"));
     line.run("restored", "restore", line.path("backup.zip"));
     assertThat(line.path("restored/carry-over")).doesNotExist();
     assertThat(line.path("restored" + reserve)).doesNotExist();

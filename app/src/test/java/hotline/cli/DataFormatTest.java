@@ -41,7 +41,8 @@ class DataFormatTest {
 
     assertThat(Cli.run("up --data", temp).err())
         .contains(temp + " has data format " + newer, "Install the newer release");
-    assertThat(Cli.run("backup --data", temp, "--out", temp.resolve("backup.zip")).err())
+    assertThat(
+            Cli.run("backup --plain-text --data", temp, "--out", temp.resolve("backup.zip")).err())
         .contains("has data format " + newer);
     assertThat(temp.toFile().list()).containsOnly(DataFormat.FILE_NAME, "hotline.toml");
   }
@@ -55,7 +56,7 @@ class DataFormatTest {
 
   private Path backUpAndRestore(Path data, String name) {
     Path file = temp.resolve(name + ".zip");
-    Cli.runSuccessfully("backup --data", data, "--out", file);
+    Cli.runSuccessfully("backup --plain-text --data", data, "--out", file);
     Cli.runSuccessfully("restore --data", temp.resolve(name), file);
     return temp.resolve(name);
   }

@@ -4,6 +4,7 @@ import static hotline.cli.Cli.runExpectingRefusal;
 import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.cli.command.ExitCode;
 import hotline.node.store.LastBackup;
 import hotline.testkit.GateTest;
 import java.io.IOException;
@@ -36,6 +37,27 @@ class EncryptedBackupTest {
     data = new TwoPartyLine(temp).northData;
     backups = Files.createDirectory(temp.resolve("backups"));
     restored = temp.resolve("restored");
+  }
+
+  @Test
+  void backupIsInPlainTextOnlyIfThatIsAskedForByName() throws IOException {
+    Cli.CommandResult refused = Cli.run("backup --data", data, "--out", backups);
+    assertThat(refused.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(refused.err()).contains("--encrypt-to", "--passphrase-file", "--plain-text");
+    Path phrase = Files.writeString(path("phrase"), "a long enough passphrase");
+    assertThat(
+            Cli.run(
+                    "backup --plain-text --data",
+                    data,
+                    "--out",
+                    backups,
+                    "--passphrase-file",
+                    phrase)
+                .code())
+        .isEqualTo(ExitCode.USAGE);
+    assertThat(backups).isEmptyDirectory();
+
+    assertThat(backUp("--plain-text").get("encrypted").asBoolean()).isFalse();
   }
 
   @Test

@@ -41,7 +41,7 @@ class IncompleteBackupTest {
   }
 
   private Path backUpTo(Object out) {
-    return fileOf(runSuccessfully("backup --json --data", data, "--out", out));
+    return fileOf(runSuccessfully("backup --plain-text --json --data", data, "--out", out));
   }
 
   private static Path fileOf(Cli.CommandResult result) {
@@ -60,8 +60,8 @@ class IncompleteBackupTest {
     byte[] damaged = Files.readAllBytes(data.resolve("tracks.db"));
     Path chosen = temp.resolve("night.zip");
 
-    var first = run("backup --json --data", data, "--out", chosen);
-    var second = run("backup --json --data", data, "--out", chosen);
+    var first = run("backup --plain-text --json --data", data, "--out", chosen);
+    var second = run("backup --plain-text --json --data", data, "--out", chosen);
 
     assertThat(first.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(first.err()).startsWith("refused (backup): The backup is incomplete");
@@ -107,7 +107,8 @@ class IncompleteBackupTest {
     assertThat(backUpTo(ambiguous).toString()).matches(".*/backups-north-\\w+\\.zip");
     assertThat(ambiguous).hasBinaryContent(first);
 
-    assertThat(runExpectingRefusal("backup --data", data, "--out", data + "/a/b/").err())
+    assertThat(
+            runExpectingRefusal("backup --plain-text --data", data, "--out", data + "/a/b/").err())
         .contains("inside");
     assertThat(data.resolve("a")).doesNotExist();
   }

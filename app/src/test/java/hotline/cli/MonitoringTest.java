@@ -83,7 +83,7 @@ class MonitoringTest {
         .isNotZero();
 
     awaitMetric("hotline_last_backup_timestamp_seconds 0");
-    runSuccessfully("backup --data", line.southData, "--out", temp);
+    runSuccessfully("backup --plain-text --data", line.southData, "--out", temp);
     awaitMetric("hotline_last_backup_timestamp_seconds \\d{10}");
     awaitMetric("hotline_alarms_unaccepted 0");
     TwoPartyLine.submit(line.northData, "stop");

@@ -170,7 +170,11 @@ class ReleasedFoldersTest {
       assertLineContinuesAfter(20);
 
       JsonNode backup =
-          runSuccessfully("backup --json --data", northDataDirectory, "--out", temp.resolve("new"))
+          runSuccessfully(
+                  "backup --plain-text --json --data",
+                  northDataDirectory,
+                  "--out",
+                  temp.resolve("new"))
               .outputAsJson();
       assertThat(backup.propertyNames())
           .contains("file", "party", "time", "entries", "bytes", "hasRootKey");

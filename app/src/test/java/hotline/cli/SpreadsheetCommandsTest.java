@@ -93,7 +93,7 @@ class SpreadsheetCommandsTest {
 
     Path backup = folder.resolve("north.zip");
     Path restored = folder.resolve("restored");
-    runSuccessfully("backup --data", north, "--out", backup);
+    runSuccessfully("backup --plain-text --data", north, "--out", backup);
     runSuccessfully("restore --data", restored, backup);
     assertThat(restored.resolve("points.json"))
         .hasSameTextualContentAs(north.resolve("points.json"));

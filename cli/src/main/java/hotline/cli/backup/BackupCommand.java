@@ -21,10 +21,10 @@ import picocli.CommandLine.Option;
 /** The {@code hotline backup} command, which writes a data folder to a single verified file. */
 @Command(
     name = "backup",
-    footer = "hotline backup --data north --out /var/backups/hotline/",
+    footer = "hotline backup --data north --out /var/backups/hotline/ --encrypt-to backup.asc",
     description = {
       "Writes a verified backup of a node. The node may continue to run.",
-      "The file contains the party's secret keys. Encrypt it with --encrypt-to or --passphrase-file."
+      "The file contains the party's secret keys, so it needs --encrypt-to or --passphrase-file."
     })
 public final class BackupCommand implements Callable<Integer> {
   @Mixin private NodeOptions node;
@@ -50,14 +50,25 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Encrypt the backup as OpenPGP, with the passphrase in this file's first line.")
   private @Nullable Path passphraseFile;
 
+  @Option(
+      names = "--plain-text",
+      description = "Do not encrypt the backup. Whoever can read the file can act for the party.")
+  private boolean isPlainText;
+
   @Override
   public Integer call() {
+    boolean hasSecret = !publicKeyFiles.isEmpty() || passphraseFile != null;
+    if (hasSecret == isPlainText) {
+      throw node.usageError(
+          isPlainText
+              ? "--plain-text cannot be combined with --encrypt-to or --passphrase-file."
+              : "A backup contains the party's secret keys. Add --encrypt-to FILE or"
+                  + " --passphrase-file FILE to encrypt it, or --plain-text to leave it unencrypted.");
+    }
     try {
       Path data = node.dataFolder();
       OpenPgpEncryption encryption =
-          publicKeyFiles.isEmpty() && passphraseFile == null
-              ? null
-              : OpenPgpEncryption.of(publicKeyFiles, passphraseFile);
+          isPlainText ? null : OpenPgpEncryption.of(publicKeyFiles, passphraseFile);
       Backup.BackupSummary summary = Backup.create(data, outputPath, encryption);
       node.print(summary, BackupCommand::printSummary);
       if (!summary.missing().isEmpty()) {

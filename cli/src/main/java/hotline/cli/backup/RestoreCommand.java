@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The {@code hotline restore} command, which restores a data folder from a backup. */
 @Command(
     name = "restore",
-    footer = "hotline restore --data north north-20261225T020000Z.zip",
+    footer = "hotline restore --data north --secret-key backup.sec north-20261225T020000Z.zip.gpg",
     description = "Verifies a backup and restores it into a new or empty data folder.")
 public final class RestoreCommand implements Callable<Integer> {
   @Mixin private NodeOptions node;
