@@ -120,14 +120,16 @@ class LargeRequestsTest {
     }
     load("evidence, uploaded", this::upload);
     load("evidence, downloaded", i -> north.get("evidence/" + seals.get(i) + "/bytes"));
-    String bundle = "incidents/" + incident + "/bundle";
+    String bundle = "incidents/" + incident + "/bundle?includeWithheld=true";
     awaitSuccess(bundle);
     assertThat(load("bundle", _ -> north.get(bundle)).bytes()).isGreaterThan(8L * FILE_BYTES);
     assertStalledReadersHoldOnlyTheirOwnPlaces(
-        "evidence/" + seals.getFirst() + "/bytes", "/incidents/" + incident + "/bundle");
+        "evidence/" + seals.getFirst() + "/bytes",
+        "/incidents/" + incident + "/bundle?include-withheld=true");
 
     Path copy = temp.resolve("bundle.zip");
-    runSuccessfully("incident export --data", line.northData, "--out", copy, incident);
+    runSuccessfully(
+        "incident export --include-withheld --data", line.northData, "--out", copy, incident);
     runSuccessfully("proof verify --data", line.northData, copy);
     Path form = newFile(8, 64_000_000 / SCALE);
     load(

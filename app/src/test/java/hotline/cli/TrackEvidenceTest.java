@@ -168,7 +168,7 @@ class TrackEvidenceTest {
     seal(file, "track", "Log");
 
     assertThat(pageOf(north)).contains("RLF21", firstFix).doesNotContain("added no tracks");
-    Export bundle = export("");
+    Export bundle = export("--include-withheld");
     assertThat(bundle.text("derived/tracks.geojson"))
         .contains("[[8.300000000,47.050000000],[8.307000000,47.055000000]]");
   }
@@ -177,7 +177,9 @@ class TrackEvidenceTest {
   void fileWithTwoAircraftIsNotDrawnAsOneTrack() throws Exception {
     seal(write(WITH_LON), "track", "Log");
     seal(write(WITH_LON + "HOUR:02:20Z,46,7,5000,SOU7\n"), "track", "Two");
-    assertThat(export("").text("derived/tracks.geojson")).contains("Log").doesNotContain("Two");
+    assertThat(export("--include-withheld").text("derived/tracks.geojson"))
+        .contains("Log")
+        .doesNotContain("Two");
   }
 
   @Test
@@ -185,7 +187,7 @@ class TrackEvidenceTest {
     String table =
         "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
     seal(write(table), "track", "Log");
-    Export chosen = export("");
+    Export chosen = export("--include-withheld");
     assertThat(chosen.text("BUNDLE")).startsWith("hotline/4 ");
     assertThat(chosen.text("derived/tracks.geojson")).contains("[[-58.300000000,-34.050000000]");
   }
@@ -242,27 +244,28 @@ class TrackEvidenceTest {
   }
 
   @Test
-  void filesThatWereNotHandedOverAreNamedAndCanBeLeftOut() throws Exception {
+  void filesThatWereNotHandedOverAreLeftOutUnlessAskedForByName() throws Exception {
     handOver(seal(write(WITH_LON.replace("RLF21", "RLF22")), "track", "Shared"));
     assertThat(pageOf(north)).doesNotContain("bundle-note");
     assertThat(export("").warning()).isEmpty();
     seal(write(WITH_LON.replace("47.055", "47.777")), "track", "Private");
 
-    assertThat(pageOf(north)).contains("we have not handed over", "bundle?handed-over-only=true");
-    Export whole = export("");
-    assertThat(whole.warning()).contains("Private", "--handed-over-only").doesNotContain("Shared");
+    Export usual = export("");
+    assertThat(usual.warning()).contains("Private", "--include-withheld").doesNotContain("Shared");
+    assertThat(usual.files().keySet()).filteredOn(name -> name.startsWith("evidence/")).hasSize(1);
+    assertThat(usual.files().keySet()).noneMatch(name -> usual.text(name).contains("47.777"));
+
+    Export whole = export("--include-withheld");
+    assertThat(whole.warning()).contains("includes", "Private");
     assertThat(whole.text("derived/tracks.geojson")).contains("47.777");
 
-    Export reduced = export("--handed-over-only");
-    assertThat(reduced.warning()).isEmpty();
-    assertThat(reduced.files().keySet())
-        .filteredOn(name -> name.startsWith("evidence/"))
-        .hasSize(1);
-    assertThat(reduced.files().keySet()).noneMatch(name -> reduced.text(name).contains("47.777"));
-    Map<String, List<String>> query = Map.of("handed-over-only", List.of("true"));
+    assertThat(pageOf(north)).contains("we have not handed over", "bundle?include-withheld=true");
+    assertThat(bundleFromPage(Map.of())).contains("RLF22").doesNotContain("47.777");
+    assertThat(bundleFromPage(Map.of("include-withheld", List.of("true")))).contains("47.777");
+  }
+
+  private String bundleFromPage(Map<String, List<String>> query) {
     String path = "/incidents/" + incident + "/bundle";
-    assertThat(render(north, new Pages.Request("GET", path, query, Map.of(), "", Map.of())))
-        .contains("RLF22")
-        .doesNotContain("47.777");
+    return render(north, new Pages.Request("GET", path, query, Map.of(), "", Map.of()));
   }
 }

@@ -28,8 +28,8 @@
     !{var withheld = hotline.console.incident.OwnEvidence.withheldLabels(page, incident);}
     @if(!withheld.isEmpty())
       <p class="note noprint" id="bundle-note">
-        ${page.text("incident.bundle.withheld", Format.isolateWrappableValue(withheld))}
-        <a href="/incidents/${reference}/bundle?handed-over-only=true" download="${reference}.zip">${page.text("incident.bundle.without")}</a>
+        ${page.text("incident.bundle.omitted", Format.isolateWrappableValue(withheld))}
+        <a href="/incidents/${reference}/bundle?include-withheld=true" download="${reference}.zip">${page.text("incident.bundle.with-them")}</a>
       </p>
     @endif
   @endif

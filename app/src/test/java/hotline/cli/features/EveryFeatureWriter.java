@@ -223,7 +223,7 @@ final class EveryFeatureWriter {
     site.run("south", "watch handover duty relief --note 'A private note.' --open " + stop);
     site.await("south", "connector test tak", _ -> true);
     site.awaitConfirmedRecord();
-    site.run("south", "incident export --out FOLDER/incident.zip " + incident);
+    site.run("south", "incident export --include-withheld --out FOLDER/incident.zip " + incident);
     addReading("south", "incident show " + incident);
     addReading("south", "call summaries " + call);
     addReading("east", "call show " + call);

@@ -132,7 +132,10 @@ final class SortieLine {
         "incident seal --sort track --title Track --incident " + incident + " FOLDER/track.csv");
     site.awaitConfirmedRecord();
     site.run("south", "incident keep FOLDER/track.csv");
-    site.await("south", "incident export --out FOLDER/incident.zip " + incident, _ -> true);
+    site.await(
+        "south",
+        "incident export --include-withheld --out FOLDER/incident.zip " + incident,
+        _ -> true);
   }
 
   /** Declares one of South's sorties, and returns its entity id. */

@@ -141,8 +141,8 @@ public final class RequestClient {
     return connection.parseJson(found, FlightMoves.class);
   }
 
-  public BundleFile exportIncident(String incident, boolean handedOverOnly) {
-    String query = handedOverOnly ? "?handedOverOnly=true" : "";
+  public BundleFile exportIncident(String incident, boolean includeWithheld) {
+    String query = includeWithheld ? "?includeWithheld=true" : "";
     ApiConnection.Download response =
         connection
             .download("incidents/" + ApiConnection.urlEncode(incident) + "/bundle" + query, false)

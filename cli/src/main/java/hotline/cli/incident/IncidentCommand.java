@@ -341,7 +341,7 @@ public final class IncidentCommand extends JointEvidenceCommands {
       description = {
         "Exports a bundle: one file with everything that a third party needs to verify the"
             + " incident.",
-        "It includes the files that this party has stored but not handed over, and names them."
+        "It leaves out the files that this party has stored but not handed over, and names them."
       },
       footer = "hotline incident export --data north --out near.zip I-7K2MQ")
   int export(
@@ -353,11 +353,11 @@ public final class IncidentCommand extends JointEvidenceCommands {
               description = "The file to create (default: a name that the node chooses).")
           @Nullable Path out,
       @Option(
-              names = "--handed-over-only",
-              description = "Leave out the files that this party has not handed over.")
-          boolean handedOverOnly) {
+              names = "--include-withheld",
+              description = "Also include the files that this party has not handed over.")
+          boolean includeWithheld) {
     return node.withClientPrintingRefusal(line -> {
-      BundleFile bundle = BundleDownload.begin(node, line, incident, handedOverOnly);
+      BundleFile bundle = BundleDownload.begin(node, line, incident, includeWithheld);
       return node.writeNewFile(out == null ? Path.of(bundle.name()) : out, bundle.content());
     });
   }

@@ -402,11 +402,11 @@ final class Routes {
 
   private RouteResult exportBundle(String incident) {
     String back = "/incidents/" + incident;
-    boolean handedOverOnly = !page.request().queryParameter("handed-over-only").isEmpty();
+    boolean includeWithheld = page.request().queryParameter("include-withheld").equals("true");
     try {
       return new RouteResult.Download(
           "application/zip",
-          page.api().bundles().exportIncident(incident, handedOverOnly).content());
+          page.api().bundles().exportIncident(incident, includeWithheld).content());
     } catch (RefusedException refused) {
       return new RouteResult.RefusedDownload(back, FormResult.of(refused.reply()));
     } catch (IOException e) {

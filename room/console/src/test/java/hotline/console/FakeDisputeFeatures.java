@@ -257,7 +257,7 @@ public abstract class FakeDisputeFeatures extends FakeTrafficFeatures {
   }
 
   @Override
-  public BundleFile exportIncident(String incident, boolean handedOverOnly) {
+  public BundleFile exportIncident(String incident, boolean includeWithheld) {
     if (refuseBundleExport) {
       throw new RefusedException(
           "bundle-missing", Sentence.verbatim("A sealed thing is not kept here."));

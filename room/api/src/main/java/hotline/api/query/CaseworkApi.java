@@ -65,10 +65,10 @@ public interface CaseworkApi {
       summary = "The transfers of an incident's sealed files over the line")
   List<EvidenceTransfer> evidenceTransfers(String id);
 
-  /** Returns the files that an incident's bundle includes although they were never handed over. */
+  /** Returns the files that an incident's bundle leaves out because they were not handed over. */
   @Query(
       value = "/incidents/{id}/withheld-files",
-      summary = "This party's files that are in an incident's bundle, but were not handed over")
+      summary = "This party's files of an incident that were not handed over")
   Optional<WithheldFiles> withheldFiles(String id);
 
   /**

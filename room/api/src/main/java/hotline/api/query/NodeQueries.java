@@ -206,13 +206,13 @@ public interface NodeQueries {
     /**
      * Exports an incident as a bundle that anyone can verify offline.
      *
-     * @param handedOverOnly whether to leave out the files that this party has not handed over
+     * @param includeWithheld whether to include the files that this party has not handed over
      * @throws RefusedException if the incident is unknown, too large or not yet confirmed
      * @throws IOException if the record cannot be read
      */
-    BundleFile exportIncident(String incident, boolean handedOverOnly) throws IOException;
+    BundleFile exportIncident(String incident, boolean includeWithheld) throws IOException;
 
-    /** Exports an incident as a bundle with all its stored files. */
+    /** Exports an incident as a bundle without the files that this party has not handed over. */
     default BundleFile exportIncident(String incident) throws IOException {
       return exportIncident(incident, false);
     }

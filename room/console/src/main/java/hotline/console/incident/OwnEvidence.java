@@ -51,7 +51,7 @@ public record OwnEvidence(
   }
 
   /**
-   * Returns the labels of the files that the bundle includes although they were not handed over.
+   * Returns the labels of the files that the bundle leaves out because they were not handed over.
    */
   public static String withheldLabels(PageContext page, CaseViews.Incident incident) {
     Set<String> ids =

@@ -57,7 +57,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
   }
 
   @Override
-  public BundleFile exportIncident(String incidentIdOrReference, boolean handedOverOnly)
+  public BundleFile exportIncident(String incidentIdOrReference, boolean includeWithheld)
       throws IOException {
     Optional<IncidentFile> file = findFile(incidentIdOrReference);
     Optional<Terms> terms = context.terms();
@@ -73,7 +73,7 @@ public final class BundleService implements NodeQueries.BundleExporter {
     }
     return bundleExport.buildArchive(
         file.get(),
-        List.copyOf(storedFilesOf(file.get(), handedOverOnly)),
+        List.copyOf(storedFilesOf(file.get(), includeWithheld)),
         new CosignedCheckpoints(recordCheckpoint.get(), outcomesCheckpoint.get()));
   }
 
@@ -88,9 +88,9 @@ public final class BundleService implements NodeQueries.BundleExporter {
    * the digest of one of this party's files. Such a seal must not cause the file to be included in
    * a bundle.
    */
-  private Set<Path> storedFilesOf(IncidentFile file, boolean handedOverOnly) throws IOException {
+  private Set<Path> storedFilesOf(IncidentFile file, boolean includeWithheld) throws IOException {
     Set<Hash> withheld = new HashSet<>();
-    if (handedOverOnly) {
+    if (!includeWithheld) {
       WithheldEvidence.listFor(context, file, sealedFiles)
           .forEach(each -> withheld.add(Seals.sealOf(each).orElseThrow().digest()));
     }

@@ -372,8 +372,11 @@ class JointInvestigationTest {
     String entry = "evidence/" + Merkle.plain(file).hex();
     assertThat(line.north().bundles().exportIncident(incident).content().toByteArray())
         .asString(ISO_8859_1)
+        .doesNotContain(entry);
+    assertThat(line.north().bundles().exportIncident(incident, true).content().toByteArray())
+        .asString(ISO_8859_1)
         .contains(entry);
-    assertThat(line.north().bundles().exportIncident(other).content().toByteArray())
+    assertThat(line.north().bundles().exportIncident(other, true).content().toByteArray())
         .asString(ISO_8859_1)
         .doesNotContain(entry);
   }

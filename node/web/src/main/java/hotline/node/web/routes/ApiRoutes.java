@@ -86,13 +86,13 @@ public final class ApiRoutes {
             "An incident as one archive that a third party can verify",
             List.of(
                 new Parameter(
-                    "handedOverOnly",
+                    "includeWithheld",
                     "boolean",
-                    "Leave out the files that this party has not handed over")),
+                    "Also include the files that this party has not handed over")),
             new Body.NoBody(),
             new ResponseType.Bytes(ZIP_MEDIA_TYPE),
             call ->
-                exportBundle(call.pathParameter("id"), call.booleanParameter("handedOverOnly"))),
+                exportBundle(call.pathParameter("id"), call.booleanParameter("includeWithheld"))),
         new Route(
             "POST",
             "/notices/batch",
@@ -139,9 +139,9 @@ public final class ApiRoutes {
     return new Views.PastLine(past.at(), past.entries(), past.parties());
   }
 
-  private WebResponse exportBundle(String incidentId, boolean handedOverOnly) {
+  private WebResponse exportBundle(String incidentId, boolean includeWithheld) {
     try {
-      BundleFile bundle = line.bundles().exportIncident(incidentId, handedOverOnly);
+      BundleFile bundle = line.bundles().exportIncident(incidentId, includeWithheld);
       String name = bundle.name().replaceAll("[^A-Za-z0-9._-]", "_");
       return WebResponse.of(200, ZIP_MEDIA_TYPE, bundle.content())
           .withHeader("Content-Disposition", "attachment; filename=\"" + name + "\"");
