@@ -79,6 +79,15 @@ public interface Agreement extends RulesSource {
   boolean hasLeft(String party);
 
   /**
+   * Returns the former parties and observers that have had no role since, each with the index of
+   * the entry at which it was removed.
+   */
+  Map<String, Long> removalIndexes();
+
+  /** Returns whether the last terms that named an organisation named it as a witness. */
+  boolean isOrWasWitness(String name);
+
+  /**
    * Returns the sorted names of all current and former parties, any of which may have statements in
    * the record.
    */

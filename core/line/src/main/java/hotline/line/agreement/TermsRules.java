@@ -19,6 +19,7 @@ import hotline.line.rule.OrderedStatement;
 import hotline.line.rule.Refusals;
 import hotline.line.rule.Ruling;
 import hotline.line.rule.SignedTimes;
+import hotline.line.terms.Membership;
 import hotline.line.terms.Terms;
 import hotline.record.cbor.Decoded;
 import hotline.record.merkle.Hash;
@@ -32,7 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +77,8 @@ public final class TermsRules implements Agreement {
   private final EndedProposals endedProposals = new EndedProposals();
 
   private final SortedSet<String> currentAndFormerParties = new TreeSet<>();
+  private final Map<String, Long> removalIndexByName = new TreeMap<>();
+  private final Set<String> witnessNames = new TreeSet<>();
   private final RulesVersionTracker rulesVersions = new RulesVersionTracker();
   private final SignedTimes signedTimes;
 
@@ -335,12 +340,35 @@ public final class TermsRules implements Agreement {
             formerTermsByHash.remove(formerTermsByHash.keySet().iterator().next());
           }
         }
+        trackRoles(terms, index);
         termsInForce = new TermsInForce(hash, terms, index, by, sinceUs);
         currentAndFormerParties.addAll(terms.partyNames());
         rulesVersions.setVersionInForce(terms.rulesVersion().orElse(rules()));
         proposals.remove(hash);
       }
     }
+  }
+
+  /** Updates the latest role of each organisation for terms that come into force. */
+  private void trackRoles(Terms next, long index) {
+    if (termsInForce != null) {
+      Membership.readersOf(termsInForce.terms())
+          .forEach(name -> removalIndexByName.put(name, index));
+    }
+    next.witnesses().forEach(each -> witnessNames.add(each.name()));
+    Membership.readersOf(next).forEach(witnessNames::remove);
+    Membership.readersOf(next).forEach(removalIndexByName::remove);
+    witnessNames.forEach(removalIndexByName::remove);
+  }
+
+  @Override
+  public Map<String, Long> removalIndexes() {
+    return Map.copyOf(removalIndexByName);
+  }
+
+  @Override
+  public boolean isOrWasWitness(String name) {
+    return witnessNames.contains(name);
   }
 
   @Override

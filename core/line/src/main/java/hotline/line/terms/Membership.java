@@ -2,6 +2,7 @@ package hotline.line.terms;
 
 import hotline.line.base.Require;
 import hotline.line.party.Genesis;
+import hotline.line.party.Observer;
 import hotline.line.party.PartyTerms;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -12,6 +13,13 @@ import java.util.stream.Stream;
 /** Adds a party to the terms or removes one, and describes the resulting changes for review. */
 public final class Membership {
   private Membership() {}
+
+  /** Returns the names of those whom the terms let read the record: the parties and observers. */
+  public static List<String> readersOf(Terms terms) {
+    return Stream.concat(
+            terms.partyNames().stream(), terms.observers().stream().map(Observer::name))
+        .toList();
+  }
 
   /**
    * Returns the terms with a party added. An observer or witness of the same name is replaced by

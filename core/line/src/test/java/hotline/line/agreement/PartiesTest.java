@@ -22,6 +22,7 @@ import hotline.line.terms.Terms;
 import hotline.record.cbor.CborBytes;
 import hotline.record.merkle.Hash;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -210,6 +211,8 @@ public class PartiesTest {
   void formerPartyCanRejoin() {
     addEastToLine();
     removeSouthFromLine();
+    assertThat(line.state.agreement().removalIndexes())
+        .isEqualTo(Map.of("south", line.state.agreement().termsInForce().orElseThrow().index()));
     Terms rejoinTerms = termsWithParties("east", "north", "south");
     line.submitAccepted(line.rootSigner("north"), proposalBody(rejoinTerms));
     line.submitAccepted(eastRootSigner, new TermsBody.Sign(rejoinTerms.hash()));
@@ -218,6 +221,7 @@ public class PartiesTest {
     line.submitAccepted("north", joinBody(southRootSigner, rejoinTerms.hash()));
 
     assertThat(line.state.agreement().parties()).containsExactly("east", "north", "south");
+    assertThat(line.state.agreement().removalIndexes()).isEmpty();
     line.submitAccepted("south", MessageBody.Message.withoutContent(Kind.WARNING));
   }
 }

@@ -357,6 +357,26 @@ public final class LogStore implements AutoCloseable {
   }
 
   /**
+   * Returns a tile or a bundle as the log had it at the given size, even if its file has been
+   * pruned since. Returns empty if it covers any later entry.
+   */
+  public Optional<byte[]> tileAt(TilePath path, long size) throws IOException {
+    int level = Math.max(path.level(), 0);
+    long first = path.index() * TilePath.FULL;
+    if (first > TileMath.hashCountAtLevel(Math.min(size, size()), level) - path.width()) {
+      return Optional.empty();
+    }
+    if (path.isEntries()) {
+      return Optional.of(EntryBundle.encode(entries(first, path.width())));
+    }
+    List<Hash> hashes = new ArrayList<>();
+    for (int i = 0; i < path.width(); i++) {
+      hashes.add(tileReader.readHash(level, first + i));
+    }
+    return Optional.of(TileMath.encodeHashes(hashes));
+  }
+
+  /**
    * Returns the proof that entry {@code index} is included in the tree of the first {@code size}
    * entries.
    */

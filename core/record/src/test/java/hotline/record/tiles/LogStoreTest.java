@@ -60,6 +60,26 @@ class LogStoreTest {
     log.prune();
   }
 
+  @Test
+  void tilesOfAnEarlierSizeVerifyAfterPruningAndRevealNothingLater() throws IOException {
+    try (LogStore log = LogStore.open(folder)) {
+      growAndPublish(log, 300);
+      growAndPublish(log, 1_100);
+      for (long size : new long[] {1, 256, 300, 513}) {
+        TileSource earlier = (path, _) -> log.tileAt(TilePath.parse(path).orElseThrow(), size);
+        VerifiedLog copy = VerifiedLog.open(earlier, new Checkpoint("log", size, log.rootAt(size)));
+        for (long i = 0; i < size; i++) {
+          assertThat(copy.entry(i)).isEqualTo(TlogVectors.entryAt(i));
+        }
+        int nextWidth = (int) (size % 256) + 1;
+        assertThat(log.tileAt(new TilePath(TilePath.ENTRIES, size / 256, nextWidth), size))
+            .isEmpty();
+        assertThat(log.tileAt(new TilePath(0, size / 256, nextWidth), size)).isEmpty();
+        assertThat(log.tileAt(new TilePath(1, 0, (int) (size / 256) + 1), size)).isEmpty();
+      }
+    }
+  }
+
   private static void assertLogMatchesTree(LogStore log, MemoryTree tree, long size)
       throws IOException {
     assertThat(log.size()).isEqualTo(size);

@@ -51,7 +51,7 @@ public final class LineSwitch {
   private static final Pattern LINE_FILE_PATTERN =
       Pattern.compile(
           "genesis\\.cbor|(record|outcomes)(\\.vkey)?|policy|confirmed\\.checkpoint|order|witness"
-              + "|promises|outbox|urgent|urgent\\.keys|stick|direct|received|(seen|watched|lost-volumes)\\.json|sealed"
+              + "|promises|removed|outbox|urgent|urgent\\.keys|stick|direct|received|(seen|watched|lost-volumes)\\.json|sealed"
               + "|transfers|evidence|parties|carry-over|next\\.line|calls|recordings"
               + "|.*\\.db(-wal|-shm|-journal)?");
 

@@ -135,14 +135,15 @@ public final class HostMachine implements Closeable {
               new InetSocketAddress(InetAddress.getByName(peerAddress.host()), peerAddress.port()),
               tls,
               new PeerHandlers(
-                  Map.of(
-                      Call.STATEMENTS,
-                      JoinService.joinHandlerForExtraHostMachine(statements, keyring),
-                      Call.BATCH,
-                      statements::handleBatch,
-                      Call.NEXT_BATCH,
-                      statements::handlePipelinedBatch),
-                  PeerHandlers.publishedLogSources(data)),
+                      Map.of(
+                          Call.STATEMENTS,
+                          JoinService.joinHandlerForExtraHostMachine(statements, keyring),
+                          Call.BATCH,
+                          statements::handleBatch,
+                          Call.NEXT_BATCH,
+                          statements::handlePipelinedBatch),
+                      PeerHandlers.publishedLogSources(data))
+                  .servingRemoved(host::sourceForRemoved),
               keyring::roleOf,
               new PeerCallLimiter());
       resources.register(server::close);

@@ -253,13 +253,18 @@ final class ServiceWiring implements Closeable {
         .follower()
         .ifPresent(following -> calls.put(Call.ADD_CHECKPOINT, following::addCheckpoint));
     Path data = baseWiring.config().data();
-    return new PeerHandlers(
-        calls,
-        baseWiring.config().isHost()
-            ? PeerHandlers.publishedLogSources(data)
-            : StateDigests.logSourcesWithDigests(data, context.record()),
-        baseWiring.peerClocks()::recordPeerTime,
-        positionService::onCallOverLimit);
+    var handlers =
+        new PeerHandlers(
+            calls,
+            baseWiring.config().isHost()
+                ? PeerHandlers.publishedLogSources(data)
+                : StateDigests.logSourcesWithDigests(data, context.record()),
+            baseWiring.peerClocks()::recordPeerTime,
+            positionService::onCallOverLimit);
+    return context
+        .host()
+        .map(host -> handlers.servingRemoved(host::sourceForRemoved))
+        .orElse(handlers);
   }
 
   private void onEntryRecorded(ApplyResult.Recorded recorded) {

@@ -1,5 +1,6 @@
 package hotline.node.peer;
 
+import hotline.api.RefusalCodes;
 import java.time.Instant;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,16 @@ public interface PeerEndpoints {
    *     slashes, and never {@code ..}
    */
   PeerReply serveFile(Log log, String path);
+
+  /**
+   * Works like {@link #serveFile} for a former party or observer, to which the logs end at the
+   * checkpoint that confirms its removal. Only the host knows that checkpoint, so every other node
+   * refuses.
+   */
+  default PeerReply serveFileToRemoved(String name, Log log, String path) {
+    return PeerProblems.problem(
+        403, RefusalCodes.WRONG_PARTY, "The terms no longer name you. Only the host serves you.");
+  }
 
   /** The calls of {@code /peer/v1}, with the largest body that each accepts. */
   enum Call {

@@ -9,7 +9,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,7 @@ public final class PeerHandlers implements PeerEndpoints {
   private final Map<Log, TileSource> sourcesByLog;
   private final BiConsumer<String, Instant> peerTimeListener;
   private final BiConsumer<String, Call> overLimitListener;
+  private final @Nullable BiFunction<String, Log, TileSource> sourcesForRemoved;
 
   /** Creates a dispatcher with a handler for each supported call and a source for each log. */
   public PeerHandlers(
@@ -38,10 +41,26 @@ public final class PeerHandlers implements PeerEndpoints {
       Map<Log, TileSource> sourcesByLog,
       BiConsumer<String, Instant> peerTimeListener,
       BiConsumer<String, Call> overLimitListener) {
+    this(handlersByCall, sourcesByLog, peerTimeListener, overLimitListener, null);
+  }
+
+  private PeerHandlers(
+      Map<Call, Function<byte[], PeerReply>> handlersByCall,
+      Map<Log, TileSource> sourcesByLog,
+      BiConsumer<String, Instant> peerTimeListener,
+      BiConsumer<String, Call> overLimitListener,
+      @Nullable BiFunction<String, Log, TileSource> sourcesForRemoved) {
+    this.sourcesForRemoved = sourcesForRemoved;
     this.overLimitListener = overLimitListener;
     this.handlersByCall = Map.copyOf(handlersByCall);
     this.sourcesByLog = Map.copyOf(sourcesByLog);
     this.peerTimeListener = peerTimeListener;
+  }
+
+  /** Returns a copy that serves each former party or observer from the given source of a log. */
+  public PeerHandlers servingRemoved(BiFunction<String, Log, TileSource> sources) {
+    return new PeerHandlers(
+        handlersByCall, sourcesByLog, peerTimeListener, overLimitListener, sources);
   }
 
   /** Returns sources that read the record and the outcome log from a node's data folder. */
@@ -76,7 +95,17 @@ public final class PeerHandlers implements PeerEndpoints {
 
   @Override
   public PeerReply serveFile(Log log, String path) {
-    TileSource source = sourcesByLog.get(log);
+    return serveFrom(sourcesByLog.get(log), path);
+  }
+
+  @Override
+  public PeerReply serveFileToRemoved(String name, Log log, String path) {
+    return sourcesForRemoved == null
+        ? PeerEndpoints.super.serveFileToRemoved(name, log, path)
+        : serveFrom(sourcesForRemoved.apply(name, log), path);
+  }
+
+  private static PeerReply serveFrom(@Nullable TileSource source, String path) {
     boolean checkpoint = path.equals(TileSource.CHECKPOINT);
     if (source == null
         || !(checkpoint

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * Determines what an authenticated caller may do at the peer port, whether it calls directly or
- * over the reverse channel. Every role may read checkpoints.
+ * over the reverse channel.
  */
 public enum PeerRole {
   /**
@@ -14,6 +14,11 @@ public enum PeerRole {
    * handler of each call then verifies who signed its body.
    */
   MEMBER,
+  /**
+   * The role of a former party or observer. It may make every call, but reads the logs only through
+   * {@link PeerEndpoints#serveFileToRemoved}.
+   */
+  REMOVED,
 
   /** The role of a witness, which may only read checkpoints. */
   WITNESS,
@@ -30,7 +35,7 @@ public enum PeerRole {
    */
   public Optional<PeerReply> refusalBeyondCheckpoints() {
     return switch (this) {
-      case MEMBER -> Optional.empty();
+      case MEMBER, REMOVED -> Optional.empty();
       case WITNESS ->
           Optional.of(
               PeerProblems.problem(

@@ -50,4 +50,9 @@ public final class SwitchedEndpoints implements PeerEndpoints {
   public PeerReply serveFile(Log log, String path) {
     return currentEndpoints.serveFile(log, path);
   }
+
+  @Override
+  public PeerReply serveFileToRemoved(String name, Log log, String path) {
+    return currentEndpoints.serveFileToRemoved(name, log, path);
+  }
 }

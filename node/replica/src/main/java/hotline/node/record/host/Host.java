@@ -19,6 +19,7 @@ import hotline.record.note.Note;
 import hotline.record.note.NoteSignature;
 import hotline.record.note.NoteSigner;
 import hotline.record.statement.Statement;
+import hotline.record.tiles.TileSource;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.io.IOException;
@@ -52,6 +53,7 @@ public final class Host
   private final List<CosignatureRequester> cosignatureRequesters = new ArrayList<>();
 
   private final HostCosignatures collectedCosignatures;
+  private final FinalCheckpoints finalCheckpoints;
   private final GroupRole groupRole;
   private final StateConfirmation stateConfirmation;
 
@@ -87,6 +89,7 @@ public final class Host
     this.onChange = dependencies.changed();
     this.collectedCosignatures =
         new HostCosignatures(record, keys, dependencies.confirmations(), dependencies.clock());
+    this.finalCheckpoints = new FinalCheckpoints(dependencies);
     RecordMachine machine =
         new RecordMachine(
             dependencies.data(), record, this::onSequencerFailed, this::onSequencerRecovered);
@@ -164,6 +167,7 @@ public final class Host
     SequencerLogRebuild.resubmitMissingEntries(record, sequencer);
     requirePublishedEntriesReplayed();
     keys.verifyPublishedCheckpoints();
+    finalCheckpoints.onLeading();
     publisher.start();
     sequencer.startPeerCheck(record.entries().publishedSize() > 0);
   }
@@ -186,6 +190,7 @@ public final class Host
 
   /** Called when this machine becomes the group's leader and has applied all earlier entries. */
   private void onElected() throws IOException {
+    finalCheckpoints.onLeading();
     try {
       requirePublishedEntriesReplayed();
       keys.verifyPublishedCheckpoints();
@@ -306,7 +311,17 @@ public final class Host
   @Override
   public void onCosigned(String party, PeerEndpoints.Log log, Note note, NoteSignature line) {
     collectedCosignatures.addCosignature(party, log, note, line);
+    Optional<Note> outcomes = latestConfirmedCheckpoint(PeerEndpoints.Log.OUTCOMES);
+    Optional<Note> entries = latestConfirmedCheckpoint(PeerEndpoints.Log.RECORD);
+    if (entries.isPresent() && outcomes.isPresent()) {
+      finalCheckpoints.onConfirmed(entries.get(), outcomes.get());
+    }
     onChange.run();
+  }
+
+  /** Returns the files of a log that a former party or observer may read. */
+  public TileSource sourceForRemoved(String name, PeerEndpoints.Log log) {
+    return finalCheckpoints.sourceFor(name, log);
   }
 
   /** Returns the largest size of the record that a witness has cosigned since this node started. */

@@ -1,5 +1,6 @@
 package hotline.node.record.keys;
 
+import hotline.line.agreement.Agreement;
 import hotline.line.body.Address;
 import hotline.line.body.KeyBody;
 import hotline.line.disclosure.PartyFile;
@@ -8,6 +9,7 @@ import hotline.line.key.Revocation;
 import hotline.line.message.Addressees;
 import hotline.line.party.Genesis;
 import hotline.line.party.PartyTerms;
+import hotline.line.terms.Membership;
 import hotline.line.terms.Terms;
 import hotline.node.facts.LineMembers;
 import hotline.node.keys.LineFolder;
@@ -377,9 +379,9 @@ public final class Keyring implements LineMembers {
   }
 
   /**
-   * Returns the role at the peer port of an organisation whose party file this node has imported.
-   * One that any present, former or proposed terms name as a witness remains a witness, unless the
-   * present or proposed terms make it a party or an observer.
+   * Returns the role at the peer port of an organisation whose party file this node has imported. A
+   * party or an observer of the present or of proposed terms is a member, and so is a newcomer that
+   * no terms have named. Any other keeps the restrictions of its latest role.
    */
   public PeerRole roleOf(String name) {
     if (isParty(name)) {
@@ -389,21 +391,20 @@ public final class Keyring implements LineMembers {
       return PeerRole.UNDETERMINED;
     }
     return record.read(state -> {
+      Agreement agreement = state.agreement();
       List<Terms> all = new ArrayList<>();
-      state.agreement().termsInForce().ifPresent(each -> all.add(each.terms()));
-      state.agreement().proposals().forEach(each -> all.add(each.terms()));
-      boolean member =
-          all.stream()
-              .anyMatch(each ->
-                  each.party(name).isPresent()
-                      || each.observers().stream()
-                          .anyMatch(observer -> observer.name().equals(name)));
-      all.addAll(state.agreement().formerTerms());
-      boolean witness =
-          all.stream()
+      agreement.termsInForce().ifPresent(each -> all.add(each.terms()));
+      agreement.proposals().forEach(each -> all.add(each.terms()));
+      if (all.stream().anyMatch(each -> Membership.readersOf(each).contains(name))) {
+        return PeerRole.MEMBER;
+      }
+      if (agreement.isOrWasWitness(name)
+          || all.stream()
               .flatMap(each -> each.witnesses().stream())
-              .anyMatch(each -> each.name().equals(name));
-      return witness && !member ? PeerRole.WITNESS : PeerRole.MEMBER;
+              .anyMatch(each -> each.name().equals(name))) {
+        return PeerRole.WITNESS;
+      }
+      return agreement.removalIndexes().containsKey(name) ? PeerRole.REMOVED : PeerRole.MEMBER;
     });
   }
 

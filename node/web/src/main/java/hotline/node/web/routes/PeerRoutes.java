@@ -42,6 +42,11 @@ public final class PeerRoutes {
   private final PeerEndpoints peerEndpoints;
   private final PeerCallLimiter callLimiter;
 
+  /** The files of the logs, as one caller may read them. */
+  private interface LogFiles {
+    PeerReply serve(PeerEndpoints.Log log, String path);
+  }
+
   public PeerRoutes(PeerEndpoints peerEndpoints, PeerCallLimiter callLimiter) {
     this.peerEndpoints = peerEndpoints;
     this.callLimiter = callLimiter;
@@ -70,7 +75,12 @@ public final class PeerRoutes {
         return toResponse(refusal.get());
       }
       if (call.isEmpty()) {
-        return handleRead(request, subPath);
+        return handleRead(
+            request,
+            subPath,
+            role == PeerRole.REMOVED
+                ? (log, path) -> peerEndpoints.serveFileToRemoved(party, log, path)
+                : peerEndpoints::serveFile);
       }
       // Report the caller's clock time before reading the body. On a slow link, the time spent
       // reading could otherwise be mistaken for clock skew.
@@ -99,14 +109,14 @@ public final class PeerRoutes {
   public WebResponse handle(WebRequest request, List<String> subPath) {
     Optional<Call> call = matchCall(request, subPath);
     return call.isEmpty()
-        ? handleRead(request, subPath)
+        ? handleRead(request, subPath, peerEndpoints::serveFile)
         : handlePost(request, call.get(), BodyReader.read(request, call.get().bodyBytesMax()));
   }
 
-  private WebResponse handleRead(WebRequest request, List<String> subPath) {
+  private WebResponse handleRead(WebRequest request, List<String> subPath, LogFiles files) {
     return request.method().equals("GET") && subPath.equals(List.of(ReleaseMonitor.PATH))
         ? WebResponse.text(HTTP_OK, BuildInfo.CURRENT.version())
-        : serveLogFile(request, subPath);
+        : serveLogFile(request, subPath, files);
   }
 
   private WebResponse handlePost(WebRequest request, Call call, byte[] body) {
@@ -139,6 +149,10 @@ public final class PeerRoutes {
    * the response is sent.
    */
   public WebResponse serveLogFile(WebRequest request, List<String> subPath) {
+    return serveLogFile(request, subPath, peerEndpoints::serveFile);
+  }
+
+  private WebResponse serveLogFile(WebRequest request, List<String> subPath, LogFiles files) {
     boolean isRead = request.method().equals("GET") || request.method().equals("HEAD");
     if (isRead && subPath.size() >= 2) {
       Optional<PeerEndpoints.Log> log =
@@ -152,7 +166,7 @@ public final class PeerRoutes {
       if (log.isPresent()
           && (LOG_FILE_PATH_PATTERN.matcher(path).matches()
               || PeerEndpoints.STATE_DIGEST_PATH_PATTERN.matcher(path).matches())) {
-        PeerEndpoints.PeerReply reply = peerEndpoints.serveFile(log.get(), path);
+        PeerEndpoints.PeerReply reply = files.serve(log.get(), path);
         return reply.status() == HTTP_OK && path.startsWith("tile/")
             ? serveTile(request, reply)
             : toResponse(reply).withHeader("Cache-Control", "no-store");
