@@ -3,7 +3,7 @@
 @param hotline.console.page.PageContext page
 <main class="page" id="main">
   @template.part.pane("uo", page.text("urgent-only.heading"), body = @`
-    <p>${page.localise(page.api().urgentOnly().orElse(null))}</p>
+    <p>${page.visitor().unconfirmed() ? page.text("access.unconfirmed") : page.localise(page.api().urgentOnly().orElse(null))}</p>
     <p>${page.text("urgent-only.assume-nothing")}</p>
   `)
   @template.message.thread(page, MessageList.of(page))

@@ -1,6 +1,8 @@
 package hotline.cli.backup;
 
 import hotline.cli.check.PublicCopy;
+import hotline.node.account.Accounts;
+import hotline.node.account.RestoreMark;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
@@ -9,6 +11,7 @@ import hotline.node.store.DataFormat;
 import hotline.node.store.DataLock;
 import hotline.node.store.DatabaseDamage;
 import hotline.node.store.StoredFiles;
+import hotline.node.succession.LineSwitch;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -16,6 +19,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +27,13 @@ import org.jspecify.annotations.Nullable;
  * verified.
  */
 final class Restore {
+  /** Matches the token of the node, and those with which the former lines are read. */
+  private static final Pattern API_TOKEN_PATTERN =
+      Pattern.compile("(" + LineSwitch.FORMER_LINES_FOLDER + "/[^/]+/)?api\\.token");
+
+  private static final List<String> CREDENTIAL_FILES =
+      List.of("officers/accounts.json", "officers/tokens.json", "layers.json");
+
   /** The node's role in the line, which determines what the operator must do after a restore. */
   enum NodeRole {
     FOLLOWER,
@@ -34,6 +45,8 @@ final class Restore {
    * Describes a data folder that has been restored. It is also the JSON output of the command.
    *
    * @param missing the databases that were damaged when the backup was made
+   * @param needsConfirmation whether accounts, tokens or layers await {@code hotline officer
+   *     confirm}
    */
   record RestoreSummary(
       String party,
@@ -41,7 +54,8 @@ final class Restore {
       String lineId,
       long entries,
       NodeRole role,
-      List<String> missing) {}
+      List<String> missing,
+      boolean needsConfirmation) {}
 
   private Restore() {}
 
@@ -91,6 +105,7 @@ final class Restore {
         if (nodeRole == NodeRole.HOST_OF_SEVERAL_MACHINES) {
           configureToJoinGroup(copy);
         }
+        boolean needsConfirmation = distrustCredentials(contents.config());
         moveIntoPlace(copy, data);
         var genesis = contents.genesis();
         return new RestoreSummary(
@@ -99,7 +114,8 @@ final class Restore {
             genesis.lineId().toString(),
             entries,
             nodeRole,
-            DatabaseDamage.listIn(data).stream().map(DatabaseDamage::database).toList());
+            DatabaseDamage.listIn(data).stream().map(DatabaseDamage::database).toList(),
+            needsConfirmation);
       }
     }
   }
@@ -166,6 +182,26 @@ final class Restore {
               .formatted(newerRecord, newerEntries, entries));
     }
     return newerEntries;
+  }
+
+  /**
+   * Disarms the credentials that may have been revoked since the backup, and returns whether any
+   * await confirmation. The node creates a new {@code api.token} when it starts.
+   */
+  private static boolean distrustCredentials(NodeConfig config) throws IOException {
+    Path copy = config.data();
+    for (Path each : WorkFolder.listRecursively(copy)) {
+      if (API_TOKEN_PATTERN.matcher(copy.relativize(each).toString()).matches()) {
+        Files.delete(each);
+      }
+    }
+    boolean hasCredentials =
+        config.sso() != null
+            || CREDENTIAL_FILES.stream().anyMatch(name -> Files.exists(copy.resolve(name)));
+    if (hasCredentials) {
+      RestoreMark.of(Accounts.inDataFolder(copy)).create();
+    }
+    return hasCredentials;
   }
 
   private static NodeRole determineRole(NodeConfig config) {

@@ -96,7 +96,15 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     output.printLine(adviceForRole(restored.role()), Tone.CARE);
     output.printLine(
-        "Repeat any changes made to accounts, settings and party files since the backup.");
+        "Repeat any changes made to settings and party files since the backup. The node will"
+            + " create a new api.token.");
+    if (restored.needsConfirmation()) {
+      output.printLine(
+          "Accounts, tokens and map layers can use only the urgent messages. Revoke again those"
+              + " that were revoked since the backup, and confirm the others:",
+          Tone.CARE);
+      output.printLine("  hotline officer confirm --data " + node.dataFolder());
+    }
     if (restored.role() != Restore.NodeRole.HOST_OF_SEVERAL_MACHINES) {
       output.printLine("Make sure that the old node never runs again. Then:");
       output.printLine("  " + ServiceCommands.startCommand(node.dataFolder()));

@@ -7,6 +7,8 @@ import hotline.api.view.Views;
 import hotline.atlas.BaseMap;
 import hotline.cli.setup.PartyFolder;
 import hotline.line.party.Genesis;
+import hotline.node.account.Accounts;
+import hotline.node.account.RestoreMark;
 import hotline.node.account.ScopedTokens;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
@@ -101,6 +103,13 @@ public final class CheckRunner {
         () ->
             FolderChecks.checkTokens(ScopedTokens.inDataFolder(data).listAll(), Instant.now())
                 .ifPresent(findings::add));
+    if (RestoreMark.of(Accounts.inDataFolder(data)).isPresent()) {
+      findings.add(
+          HealthFinding.fail(
+              "restore",
+              "The restored accounts, tokens and map layers can use only the urgent messages.",
+              "Revoke again those that were revoked since the backup, then: hotline officer confirm"));
+    }
     runCheck(
         "databases",
         "Run this as the node's user, and check the disk.",

@@ -16,6 +16,7 @@ import hotline.node.account.AuditLog;
 import hotline.node.account.OneTimeCode;
 import hotline.node.account.PasswordHash;
 import hotline.node.account.PasswordPolicy;
+import hotline.node.account.RestoreMark;
 import hotline.node.base.TextFiles;
 import hotline.node.store.StoredFiles;
 import hotline.text.BadInput;
@@ -281,6 +282,37 @@ public final class OfficerCommand {
         all ->
             all.updateAccount(
                 name, each -> again ? each.asEnabled() : each.asDisabledAt(Instant.now())));
+  }
+
+  /** Whether anything awaited confirmation. */
+  record Confirmation(boolean confirmed) {}
+
+  @Command(
+      description = {
+        "Confirms all accounts, named tokens and map layers after a restore.",
+        "Until then, they can use only the urgent messages. First revoke again those that were"
+            + " revoked since the backup."
+      },
+      footer = "hotline officer confirm --data north")
+  int confirm(@Mixin NodeOptions node) {
+    Accounts accounts = openAccounts(node);
+    boolean confirmed;
+    try {
+      confirmed = RestoreMark.of(accounts).remove();
+    } catch (IOException e) {
+      throw new RefusedException(RefusalCodes.FOLDER, StoredFiles.describeFileError(e));
+    }
+    if (confirmed) {
+      AuditLog.of(accounts).append(Instant.now(), "restore-confirmed", "?", "command-line");
+    }
+    node.print(
+        new Confirmation(confirmed),
+        (output, _) ->
+            output.printLine(
+                confirmed
+                    ? "All accounts, tokens and map layers have their rights again."
+                    : "Nothing awaits confirmation."));
+    return ExitCode.SUCCESS;
   }
 
   @Command(

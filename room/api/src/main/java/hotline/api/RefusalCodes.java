@@ -157,6 +157,7 @@ public final class RefusalCodes {
   public static final String TOO_MUCH = "too-much";
   public static final String TOO_SLOW = "too-slow";
   public static final String TRY_AGAIN = "try-again";
+  public static final String UNCONFIRMED = "unconfirmed";
   public static final String UNKNOWN = "unknown";
   public static final String URGENT_ONLY = "urgent-only";
   public static final String URGENT_PROFILE = "urgent-profile";

@@ -117,7 +117,13 @@ public final class Console implements Pages {
 
   @Override
   public Response renderAlarms(Request request, boolean fromMemory) {
-    return inLanguage(request, () -> showAlarms(request, fromMemory ? api.fromMemory() : api));
+    return inLanguage(
+        request, () -> showAlarms(request, fromMemory ? api.fromMemory() : apiFor(request)));
+  }
+
+  /** Returns what the visitor may read. An unconfirmed account sees the node without its record. */
+  private LineApi apiFor(Request request) {
+    return request.visitor().unconfirmed() ? api.fromMemory() : api;
   }
 
   private Response showAlarms(Request request, LineApi source) {
@@ -141,7 +147,7 @@ public final class Console implements Pages {
       return htmlResponse(
           200,
           formHandler
-              .renderValidation(PageContext.forPresent(api, request, null, screenState))
+              .renderValidation(PageContext.forPresent(apiFor(request), request, null, screenState))
               .renderDocument());
     }
     FormResponse answer =
@@ -180,14 +186,15 @@ public final class Console implements Pages {
 
   private Response renderPage(Request request, @Nullable FormResult result) {
     PageContext context =
-        PageContext.forPresent(api, request, result, screenState)
+        PageContext.forPresent(apiFor(request), request, result, screenState)
             .withAdminLinks(adminPages.isPermitted(request.visitor()));
     if (adminPages.serves(request.path())) {
       return renderInFrame(
           context, context.hasAdminLinks() ? 200 : 403, adminPages.findPage(context));
     }
     List<String> path = List.of(request.path().substring(1).split("/", -1));
-    if (api.urgentOnly().isPresent() && !URGENT_ONLY_MODE_PAGES.contains(path.getFirst())) {
+    if (context.api().urgentOnly().isPresent()
+        && !URGENT_ONLY_MODE_PAGES.contains(path.getFirst())) {
       Html main = Template.of("watch/urgentOnly", context);
       return renderInFrame(
           context,
@@ -224,11 +231,11 @@ public final class Console implements Pages {
           FormResult.refused(RefusalCodes.INSTANT_MALFORMED, Sentence.of("replay.examples"));
       Html main = Template.of("page/replay", page);
       return renderInFrame(
-          PageContext.forPresent(api, page.request(), result, screenState),
+          PageContext.forPresent(page.api(), page.request(), result, screenState),
           422,
           new RouteResult.Page(page.text("replay.title"), "/replay", main));
     }
-    Past past = api.viewAsOf(at.get().truncatedTo(ChronoUnit.SECONDS));
+    Past past = page.api().viewAsOf(at.get().truncatedTo(ChronoUnit.SECONDS));
     PageContext then = page.asOf(past);
     return switch (new Routes(then, assets).resolveRequestPath().orElse(null)) {
       case RouteResult.Page found -> {
@@ -326,7 +333,7 @@ public final class Console implements Pages {
     return inLanguage(
         request,
         () -> {
-          PageContext page = PageContext.forPresent(api, request, null, screenState);
+          PageContext page = PageContext.forPresent(apiFor(request), request, null, screenState);
           Map<String, Object> values = new HashMap<>(Map.of("page", page, "why", message));
           if (options != null) {
             values.put("options", options);
@@ -362,7 +369,7 @@ public final class Console implements Pages {
     return inLanguage(
         request,
         () -> {
-          PageContext page = PageContext.forPresent(api, request, result, screenState);
+          PageContext page = PageContext.forPresent(apiFor(request), request, result, screenState);
           Html main = Template.of("entrance/account", page, "account", account);
           return renderInFrame(
               page,

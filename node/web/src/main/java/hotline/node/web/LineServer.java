@@ -11,6 +11,7 @@ import hotline.api.request.Right;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditFollower;
 import hotline.node.account.AuditLog;
+import hotline.node.account.RestoreMark;
 import hotline.node.account.ScopedToken;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.site.TrustedProxies;
@@ -78,6 +79,12 @@ public final class LineServer implements AutoCloseable {
   private final List<Route> routes;
   private final MonitoringRoutes monitoringRoutes;
   private final EventStreams eventStreams;
+
+  /**
+   * The streams without the record's entries, for the pages of accounts that await confirmation.
+   */
+  private final EventStreams alarmStreams;
+
   private final VoiceSockets voiceSockets;
   private final HttpListener listener;
   private final HostNames hostNames;
@@ -103,7 +110,9 @@ public final class LineServer implements AutoCloseable {
     tickets = new Tickets(clock, token::generation);
     InetSocketAddress address = settings.bindAddress();
     hostNames = HostNames.of(settings, address.getAddress());
-    layerRoutes = new LayerRoutes(layers, hostNames);
+    layerRoutes =
+        new LayerRoutes(
+            layers, hostNames, RestoreMark.of(Accounts.inDataFolder(settings.dataFolder())));
     trustedProxies = settings.site().trustedProxies();
     sessions = new Sessions(new SessionFile(settings.dataFolder().resolve("sessions.json")), clock);
     accessGuard =
@@ -129,6 +138,7 @@ public final class LineServer implements AutoCloseable {
     this.peerRoutes = new PeerRoutes(peers, new PeerCallLimiter());
     servesPeerApi = settings.servesPeerApi();
     eventStreams = new EventStreams(line);
+    alarmStreams = new EventStreams(line.fromMemory());
     voiceSockets = new VoiceSockets(line, accessGuard, visitors);
     routes = new ArrayList<>(ApiRoutes.of(line));
     routes.addAll(builtInRoutes(metrics));
@@ -358,8 +368,10 @@ public final class LineServer implements AutoCloseable {
 
   private void streamEvents(WebRequest request, Exchange exchange) {
     Object user = connectionOwner(request).orElse("");
+    EventStreams streams = eventStreams;
     EventStreams.Subscriber subscriber;
     if (request.path().equals("/events")) {
+      streams = pageRoutes.isUnconfirmed(request) ? alarmStreams : eventStreams;
       subscriber =
           new EventStreams.Subscriber(
               user,
@@ -376,7 +388,7 @@ public final class LineServer implements AutoCloseable {
           new EventStreams.Subscriber(user, mayAcknowledge, () -> isStillAuthorised(request), null);
     }
     long next = EventStreams.firstIndexToSend(request.header().apply("Last-Event-ID"));
-    eventStreams.streamEvents(exchange, next, subscriber);
+    streams.streamEvents(exchange, next, subscriber);
   }
 
   private boolean isStillAuthorised(WebRequest request) {
@@ -414,6 +426,7 @@ public final class LineServer implements AutoCloseable {
   @Override
   public void close() {
     eventStreams.close();
+    alarmStreams.close();
     voiceSockets.close();
     listener.stop();
     sessions.close();

@@ -69,6 +69,10 @@ public final class Rights {
     public static final Denial UNKNOWN_ACTION =
         new Denial(RefusalCodes.UNKNOWN, Sentence.of("access.no-form"));
 
+    /** The denial for an account, token or layer from a restored backup. */
+    public static final Denial UNCONFIRMED =
+        new Denial(RefusalCodes.UNCONFIRMED, Sentence.of("access.unconfirmed"));
+
     private static final Denial SIGN_IN_EXPIRED =
         new Denial(RefusalCodes.SIGN_IN_OVER, Sentence.of("access.sign-in-over"));
 
@@ -86,7 +90,8 @@ public final class Rights {
       return Optional.of(Denial.UNKNOWN_ACTION);
     }
     if (!visitor.hasRight(right.get()) && !isPermittedUrgentAnswer(visitor, action, line)) {
-      return Optional.of(visitor.hasLost(right.get()) ? Denial.SIGN_IN_EXPIRED : Denial.WRONG_ROLE);
+      Denial lasting = visitor.unconfirmed() ? Denial.UNCONFIRMED : Denial.WRONG_ROLE;
+      return Optional.of(visitor.hasLost(right.get()) ? Denial.SIGN_IN_EXPIRED : lasting);
     }
     return hasRequestType(action, WatchRequest.HandOver.class)
             && !mayHandOverWatch(visitor, line, action.targetName())
@@ -109,7 +114,9 @@ public final class Rights {
    * its user holds the watch at one of this party's posts.
    */
   public static Visitor consideringWatch(Visitor visitor, LineApi line) {
-    return visitor.signIn().state() == SignIn.State.IDLE && holdsWatch(visitor, line)
+    return visitor.signIn().state() == SignIn.State.IDLE
+            && !visitor.unconfirmed()
+            && holdsWatch(visitor, line)
         ? new Visitor(
             visitor.way(),
             visitor.officer(),
@@ -156,7 +163,8 @@ public final class Rights {
    * nobody of this party has joined, as when the call was answered from the command line.
    */
   public static boolean mayJoin(Visitor visitor, VoiceCall call) {
-    if (visitor.hasRight(Right.INTERPRET) || visitor.role() == Role.SUPERVISOR) {
+    if (visitor.hasRight(Right.INTERPRET)
+        || (visitor.role() == Role.SUPERVISOR && !visitor.unconfirmed())) {
       return true;
     }
     List<String> names = ownParticipantNames(call);

@@ -12,8 +12,11 @@ import org.jspecify.annotations.Nullable;
  *     signed in
  * @param role the user's role; null if nobody is signed in
  * @param signIn the state of the sign-in, which limits the rights of the role
+ * @param unconfirmed whether the account comes from a restored backup and awaits confirmation. Its
+ *     user has at most the rights of an idle sign-in, and reads only alarms and urgent messages.
  */
-public record Visitor(Way way, @Nullable String officer, @Nullable Role role, SignIn signIn) {
+public record Visitor(
+    Way way, @Nullable String officer, @Nullable Role role, SignIn signIn, boolean unconfirmed) {
   /** How a browser was authenticated. */
   public enum Way {
     /** The node has no user accounts, so anyone who has a page open acts for the party. */
@@ -48,6 +51,18 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, Si
       throw new IllegalArgumentException(
           "officer and role must be set exactly when the visitor is signed in");
     }
+  }
+
+  /** Creates a visitor who awaits no confirmation. */
+  public Visitor(Way way, @Nullable String officer, @Nullable Role role, SignIn signIn) {
+    this(way, officer, role, signIn, false);
+  }
+
+  /** Returns this visitor with an account that awaits confirmation. */
+  public Visitor asUnconfirmed() {
+    boolean hasExpired = signIn.state() == SignIn.State.EXPIRED;
+    return new Visitor(
+        way, officer, role, hasExpired ? signIn : signIn.withState(SignIn.State.IDLE), true);
   }
 
   /** Returns a visitor who used a one-time link, and has all rights until the session ends. */
@@ -109,6 +124,9 @@ public record Visitor(Way way, @Nullable String officer, @Nullable Role role, Si
 
   /** Returns whether the visitor would regain the given right by signing in again. */
   public boolean hasLost(Right right) {
-    return role != null && role.hasRight(right) && !hasRight(right);
+    return role != null
+        && role.hasRight(right)
+        && !hasRight(right)
+        && (!unconfirmed || SignIn.State.IDLE.retains(right));
   }
 }

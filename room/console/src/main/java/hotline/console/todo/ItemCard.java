@@ -259,7 +259,9 @@ public final class ItemCard {
               "/watch",
               page.text("todo.take-watch"));
       case SIGN_IN_LAPSE ->
-          link(SignInItem.explain(page), "/sign-in", page.text("todo.sign-in.again"));
+          SignInItem.awaitsAdministrator(page)
+              ? page.text("access.unconfirmed")
+              : link(SignInItem.explain(page), "/sign-in", page.text("todo.sign-in.again"));
       case SOUND_TEST_FAILED ->
           link(page.text("todo.deaf.why"), "/watch", page.text("todo.take-watch"));
       case NO_OWN_STATUS ->

@@ -33,6 +33,11 @@ final class SignInItem {
     return page.text(isEnding(page) ? "todo.sign-in.ending.why" : "todo.sign-in.why");
   }
 
+  /** Returns whether the item is about an unconfirmed account, which a new sign-in cannot help. */
+  static boolean awaitsAdministrator(PageContext page) {
+    return page.visitor().unconfirmed() && !isEnding(page);
+  }
+
   private static boolean isEnding(PageContext page) {
     return !page.visitor().signIn().endsAt().isAfter(page.now().plus(END_LEAD_TIME));
   }
@@ -40,6 +45,9 @@ final class SignInItem {
   static Optional<TodoItem> of(PageContext page) {
     Visitor visitor = page.visitor();
     SignIn signIn = visitor.signIn();
+    if (awaitsAdministrator(page)) {
+      return Optional.of(item("todo.sign-in.unconfirmed"));
+    }
     if (isEnding(page)) {
       return Optional.of(item("todo.sign-in.ending").withTime(signIn.endsAt()));
     }

@@ -35,11 +35,26 @@ public final class ApiAuthenticator {
     if (accessGuard.hasApiToken(request)) {
       return Visitor.LINK;
     }
-    return findSession(request)
-        .flatMap(visitorLookup::findVisitor)
-        .filter(visitor -> visitor.way() == Visitor.Way.SIGNED_IN)
-        .map(each -> request.method().equals("GET") ? Rights.consideringWatch(each, line) : each)
-        .orElseThrow(() -> unauthenticatedException(request));
+    Visitor caller =
+        findSession(request)
+            .flatMap(visitorLookup::findVisitor)
+            .filter(visitor -> visitor.way() == Visitor.Way.SIGNED_IN)
+            .map(
+                each -> request.method().equals("GET") ? Rights.consideringWatch(each, line) : each)
+            .orElseThrow(() -> unauthenticatedException(request));
+    if (caller.unconfirmed() && !request.method().equals("POST")) {
+      throw unconfirmedException();
+    }
+    return caller;
+  }
+
+  /** Returns the error for an account, token or layer that awaits confirmation after a restore. */
+  public static Problem.ProblemException unconfirmedException() {
+    return Problem.newException(
+        403,
+        RefusalCodes.UNCONFIRMED,
+        "This node was restored from a backup, so only urgent messages are permitted until its"
+            + " administrator runs hotline officer confirm.");
   }
 
   /**

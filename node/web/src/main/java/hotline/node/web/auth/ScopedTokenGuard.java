@@ -5,6 +5,7 @@ import hotline.api.auth.TokenScope;
 import hotline.api.view.traffic.SharedPositionAccess;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
+import hotline.node.account.RestoreMark;
 import hotline.node.account.ScopedToken;
 import hotline.node.account.ScopedTokens;
 import hotline.node.base.RateLimit;
@@ -33,6 +34,7 @@ public final class ScopedTokenGuard {
 
   private final AccessGuard accessGuard;
   private final ScopedTokens tokens;
+  private final RestoreMark restoreMark;
   private final AuditLog auditLog;
   private final InstantSource clock;
 
@@ -46,6 +48,7 @@ public final class ScopedTokenGuard {
   public ScopedTokenGuard(AccessGuard accessGuard, Path dataFolder, InstantSource clock) {
     this.accessGuard = accessGuard;
     this.tokens = ScopedTokens.inDataFolder(dataFolder);
+    this.restoreMark = RestoreMark.of(Accounts.inDataFolder(dataFolder));
     this.auditLog = AuditLog.of(Accounts.inDataFolder(dataFolder));
     this.clock = clock;
   }
@@ -151,6 +154,12 @@ public final class ScopedTokenGuard {
           RefusalCodes.TOKEN_SCOPE,
           "The token %s (%s) may not make this request. %s"
               .formatted(token.name(), token.describeScopes(), remedy));
+    }
+    boolean isUrgent =
+        needed.equals(Optional.of(TokenScope.URGENT)) || operation.equals("GET /alarms");
+    if (!isUrgent && restoreMark.isPresent()) {
+      audit("token-denied", token, request, operation);
+      throw ApiAuthenticator.unconfirmedException();
     }
   }
 

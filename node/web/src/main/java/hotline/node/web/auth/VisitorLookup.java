@@ -6,6 +6,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.AuditLog;
 import hotline.node.account.Authenticator;
+import hotline.node.account.RestoreMark;
 import hotline.node.sso.SingleSignOn;
 import hotline.node.web.http.WebRequest;
 import java.time.Duration;
@@ -26,6 +27,7 @@ public final class VisitorLookup {
       new AtomicReference<>(Instant.EPOCH);
 
   private final Accounts accounts;
+  private final RestoreMark restoreMark;
   private final AuditLog auditLog;
   private final Authenticator authenticator;
   private final InstantSource clock;
@@ -40,6 +42,7 @@ public final class VisitorLookup {
       Accounts accounts, InstantSource clock, @Nullable SingleSignOn singleSignOn) {
     this.singleSignOn = singleSignOn;
     this.accounts = accounts;
+    this.restoreMark = RestoreMark.of(accounts);
     this.auditLog = AuditLog.of(accounts);
     this.authenticator = new Authenticator(accounts, auditLog, clock);
     this.clock = clock;
@@ -71,7 +74,8 @@ public final class VisitorLookup {
             Visitor.of(
                 account.officer(),
                 account.role(),
-                session.signIn(signInLifetime(account), clock.instant())));
+                session.signIn(signInLifetime(account), clock.instant())))
+        .map(visitor -> restoreMark.isPresent() ? visitor.asUnconfirmed() : visitor);
   }
 
   private Duration signInLifetime(Account account) {
@@ -118,8 +122,9 @@ public final class VisitorLookup {
       return;
     }
     Instant now = clock.instant();
-    String event =
+    String lapse =
         visitor.signIn().state() == SignIn.State.EXPIRED ? "while-expired" : "while-idle";
+    String event = visitor.unconfirmed() ? "while-unconfirmed" : lapse;
     String name = session.account().orElse("?");
     auditLog.appendPromptly(now, event, name, request.clientAddress(), "POST " + request.path());
   }

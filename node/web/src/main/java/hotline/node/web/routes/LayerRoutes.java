@@ -2,6 +2,8 @@ package hotline.node.web.routes;
 
 import hotline.api.RefusalCodes;
 import hotline.api.page.LayerSource;
+import hotline.node.account.RestoreMark;
+import hotline.node.web.auth.ApiAuthenticator;
 import hotline.node.web.http.HostNames;
 import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;
@@ -18,8 +20,10 @@ import java.util.Optional;
 public final class LayerRoutes {
   private final LayerSource layers;
   private final HostNames hostNames;
+  private final RestoreMark restoreMark;
 
-  public LayerRoutes(LayerSource layers, HostNames hostNames) {
+  public LayerRoutes(LayerSource layers, HostNames hostNames, RestoreMark restoreMark) {
+    this.restoreMark = restoreMark;
     this.layers = layers;
     this.hostNames = hostNames;
   }
@@ -48,6 +52,9 @@ public final class LayerRoutes {
                     404,
                     RefusalCodes.LAYER_UNKNOWN,
                     "There is no such layer, or it was revoked. Ask for a new address."));
+    if (restoreMark.isPresent()) {
+      throw ApiAuthenticator.unconfirmedException();
+    }
     return Optional.of(
         WebResponse.of(200, file.mediaType(), file.bytes())
             .withHeader("Content-Security-Policy", "default-src 'none'; sandbox"));

@@ -158,6 +158,15 @@ public final class PageRoutes {
         .isPresent();
   }
 
+  /** Returns whether the signed-in user's account awaits confirmation after a restore. */
+  public boolean isUnconfirmed(WebRequest request) {
+    return accessGuard
+        .findSession(request)
+        .flatMap(visitorLookup::findVisitor)
+        .filter(Visitor::unconfirmed)
+        .isPresent();
+  }
+
   private WebResponse serveAsset(WebRequest request) {
     requireMethod(request, "GET");
     return pages
@@ -211,7 +220,7 @@ public final class PageRoutes {
 
   private WebResponse handleWithSession(
       WebRequest request, Sessions.Session session, Visitor visitor) {
-    if (request.path().equals(OwnAccountRoutes.PATH)) {
+    if (request.path().equals(OwnAccountRoutes.PATH) && !visitor.unconfirmed()) {
       Pages.Request page = pageRequest(request, EMPTY_FORM, session, visitor);
       Function<OwnAccount, WebResponse> render =
           account ->

@@ -1,0 +1,185 @@
+package hotline.cli;
+
+import static hotline.cli.Cli.runSuccessfully;
+import static hotline.cli.TwoPartyLine.awaitJson;
+import static hotline.cli.TwoPartyLine.hasElementWithField;
+import static hotline.cli.TwoPartyLine.runForJson;
+import static hotline.cli.TwoPartyLine.submit;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.testkit.GateTest;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests that a restore does not revive the credentials that were revoked after the backup. */
+@Timeout(300)
+@GateTest
+class RestoredAccessTest {
+  private static final String PASSWORD = "violet-kettle-mountain";
+  private static final String LABEL = "VIPER21";
+  private static final String TEXT = "Routine-words";
+
+  @TempDir private Path temp;
+  private final HttpClient browser =
+      HttpClient.newBuilder().cookieHandler(new CookieManager()).build();
+  private final HttpClient program = HttpClient.newHttpClient();
+  private TwoPartyLine line;
+  private Path south;
+  private String origin;
+  private String oldApiToken;
+  private String namedToken;
+  private String layerPath;
+
+  @BeforeEach
+  void restoreSouth() throws Exception {
+    line = new TwoPartyLine(temp).startBothNodes().agreeOnFirstTerms();
+    south = line.southData;
+    origin = TwoPartyLine.apiAddress(south);
+    Path password = Files.writeString(temp.resolve("password"), PASSWORD);
+    runSuccessfully(
+        "officer add anna --role supervisor --data", south, "--password-file", password);
+    namedToken =
+        runForJson(south, "token create all --scope read,declare,urgent").get("secret").asString();
+    layerPath =
+        URI.create(runForJson(south, "layer create post").get("id").asString()).getPath()
+            + "notices.geojson";
+    oldApiToken = Files.readString(south.resolve("api.token")).strip();
+    submit(
+        south,
+        "notice declare --category transit --radius 5NM --floor FL310 --ceiling FL330",
+        "--start +10 --end +40 --at zurich --label " + LABEL);
+    submit(south, "message send text " + TEXT);
+    long _ = TwoPartyLine.awaitConfirmed(south);
+    line.stopNode(south);
+    runSuccessfully("backup --plain-text --data", south, "--out", temp.resolve("south.zip"));
+    Files.move(south, temp.resolve("lost"));
+    assertThat(runSuccessfully("restore --data", south, temp.resolve("south.zip")).out())
+        .contains("hotline officer confirm");
+    line.startNode(south);
+    post("/sign-in", "name=anna&code=&password=" + PASSWORD);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    browser.shutdownNow();
+    program.shutdownNow();
+    line.close();
+  }
+
+  @Test
+  void restoredCredentialsUseOnlyUrgentMessagesUntilTheyAreConfirmed() throws Exception {
+    assertThat(call(oldApiToken, "/line/v1/line").statusCode()).isEqualTo(401);
+    assertThat(Cli.run("check --data", south).out()).contains("hotline officer confirm");
+    for (String path : List.of("/line/v1/notices", "/line/v1/events", layerPath)) {
+      assertThat(call(namedToken, path).body()).as(path).contains("\"unconfirmed\"");
+      assertThat(get(path).statusCode()).as(path).isEqualTo(403);
+    }
+    for (String page : List.of("/", "/flights", "/messages", "/paper", "/record", "/map.json")) {
+      assertThat(get(page).body())
+          .as(page)
+          .contains("Your account awaits confirmation")
+          .doesNotContain(LABEL, TEXT);
+    }
+    assertThat(get("/messages?at=" + Instant.now()).body()).doesNotContain(TEXT);
+    assertThat(firstEvents()).contains("event:alarms").doesNotContain("event:entry");
+    assertThat(post("/act/messages", "kind=TEXT&text=Hello&csrf=" + csrf()).body())
+        .contains("restored from a backup");
+    assertThat(runForJson(south, "message list").toString()).doesNotContain("Hello");
+    assertThat(post("/account", "form=sessions&csrf=" + csrf()).statusCode()).isEqualTo(403);
+    assertUrgentMessagesWork();
+
+    runSuccessfully("officer confirm --data", south);
+
+    for (String path : List.of("/line/v1/notices", layerPath)) {
+      assertThat(call(namedToken, path).statusCode()).as(path).isEqualTo(200);
+    }
+    assertThat(get("/flights").body()).contains(LABEL).doesNotContain("awaits confirmation");
+    assertThat(get("/messages").body()).contains(TEXT);
+    assertThat(firstEvents()).contains("event:entry");
+    assertThat(call(oldApiToken, "/line/v1/line").statusCode()).isEqualTo(401);
+    assertThat(runSuccessfully("officer audit --data", south).out())
+        .contains("while-unconfirmed", "restore-confirmed");
+  }
+
+  private void assertUrgentMessagesWork() throws Exception {
+    Path token = Files.writeString(temp.resolve("token"), namedToken);
+    runSuccessfully("stop --node", origin, "--token-file", token);
+    assertThat(post("/act/urgent", "do=DISTRESS").statusCode()).isEqualTo(303);
+    awaitJson(
+        line.northData,
+        "message alarms",
+        all ->
+            hasElementWithField(all, "kind", "STOP")
+                && hasElementWithField(all, "kind", "DISTRESS"));
+
+    String stop = submit(line.northData, "stop");
+    awaitJson(south, "message alarms", all -> hasElementWithField(all, "id", stop));
+    assertThat(call(namedToken, "/line/v1/alarms").body()).contains(stop);
+    assertThat(get("/").body()).contains("STOP from North");
+    assertThat(post("/act/messages/" + stop + "/accept", "post=duty&officer=anna").statusCode())
+        .isEqualTo(303);
+    assertThat(get("/messages/" + stop).statusCode()).isEqualTo(200);
+  }
+
+  /** Returns a page's events from the record's second entry on, up to the third heartbeat. */
+  private String firstEvents() throws Exception {
+    HttpRequest request = request("/events").header("Last-Event-ID", "0").build();
+    StringBuilder events = new StringBuilder();
+    try (Stream<String> lines = browser.send(request, BodyHandlers.ofLines()).body()) {
+      var iterator = lines.iterator();
+      for (int heartbeats = 0; heartbeats < 3; ) {
+        String each = iterator.next();
+        events.append(each).append('\n');
+        heartbeats += each.equals("event:change") ? 1 : 0;
+      }
+    }
+    return events.toString();
+  }
+
+  private String csrf() throws Exception {
+    return Pattern.compile("name=\"csrf\" value=\"([^\"]+)")
+        .matcher(get("/").body())
+        .results()
+        .findFirst()
+        .orElseThrow()
+        .group(1);
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create(origin + path));
+  }
+
+  private HttpResponse<String> call(String token, String path) throws Exception {
+    return program.send(
+        request(path).header("Authorization", "Bearer " + token).build(), BodyHandlers.ofString());
+  }
+
+  private HttpResponse<String> get(String path) throws Exception {
+    return browser.send(request(path).build(), BodyHandlers.ofString());
+  }
+
+  private HttpResponse<String> post(String path, String fields) throws Exception {
+    return browser.send(
+        request(path)
+            .header("Origin", origin)
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(fields))
+            .build(),
+        BodyHandlers.ofString());
+  }
+}
