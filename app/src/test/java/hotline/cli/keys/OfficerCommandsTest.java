@@ -5,6 +5,7 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.cli.Cli;
 import hotline.cli.UpCommand;
 import hotline.node.account.Account;
 import hotline.node.account.Accounts;
@@ -22,16 +23,17 @@ class OfficerCommandsTest {
   @TempDir private Path dataDirectory;
 
   @Test
-  void guessablePasswordGetsAWarningAndAListedOneIsRefused() throws IOException {
-    Path password = Files.writeString(dataDirectory.resolve("anna.txt"), "anna12345678\n");
-    assertThat(
-            runSuccessfully(
-                    "officer add anna --role officer --password-file",
-                    password,
-                    "--data",
-                    dataDirectory)
-                .err())
-        .contains("Warning: This password is easy to guess.");
+  void guessableOrListedPasswordIsRefused() throws IOException {
+    Path password = Files.writeString(dataDirectory.resolve("anna.txt"), "password1234\n");
+    var options = new Cli.ArgumentGroup("--password-file", password, "--data", dataDirectory);
+    assertThat(runExpectingRefusal("officer add anna --role supervisor", options).err())
+        .contains("easy to guess");
+    assertThat(Accounts.inDataFolder(dataDirectory).listAll()).isEmpty();
+    runSuccessfully("officer add anna --role supervisor --data", dataDirectory);
+    assertThat(runExpectingRefusal("officer password anna", options).err())
+        .contains("easy to guess");
+
+    Files.writeString(password, "correct horse battery\n");
     Files.copy(password, dataDirectory.resolve("blocked-passwords.txt"));
     assertThat(
             runExpectingRefusal(

@@ -20,7 +20,6 @@ import hotline.node.account.RestoreMark;
 import hotline.node.base.TextFiles;
 import hotline.node.store.StoredFiles;
 import hotline.text.BadInput;
-import hotline.text.Sentence;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,10 +34,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /**
  * The {@code hotline officer} commands, which manage a node's user accounts on the node's own
@@ -55,8 +52,6 @@ public final class OfficerCommand {
   private static final String ROLE_HELP =
       "One of: officer, supervisor, interpreter, working-group, investigator, administrator or"
           + " viewer.";
-
-  @Spec private CommandSpec spec;
 
   /** The printed and JSON form of an account, which contains no secrets. */
   record AccountView(
@@ -177,23 +172,17 @@ public final class OfficerCommand {
         all -> all.updateAccount(name, each -> withPassword(node, each, password)));
   }
 
-  /**
-   * Returns the account with a new password. A guessable password gets only a warning, because
-   * released versions of these commands accepted it.
-   */
-  private Account withPassword(NodeOptions node, Account account, String password) {
-    Account changed = account.withPassword(hashPassword(password));
+  /** Returns the account with a new password, and refuses one that is easy to guess. */
+  private static Account withPassword(NodeOptions node, Account account, String password) {
     try {
-      if (PasswordPolicy.isBlocked(node.dataFolder(), password)) {
-        throw new RefusedException(
-            RefusalCodes.PASSWORD, Sentence.of("password.blocked").toString());
-      }
       PasswordPolicy.findWeakness(node.dataFolder(), account, password)
-          .ifPresent(weakness -> spec.commandLine().getErr().println("Warning: " + weakness));
+          .ifPresent(weakness -> {
+            throw new RefusedException(RefusalCodes.PASSWORD, weakness);
+          });
     } catch (IOException e) {
       throw new FileException(e);
     }
-    return changed;
+    return account.withPassword(hashPassword(password));
   }
 
   @Command(

@@ -64,7 +64,7 @@ public final class PasswordPolicy {
   }
 
   /** Returns whether the password is on the node's list of forbidden ones, ignoring case. */
-  public static boolean isBlocked(Path dataFolder, String password) throws IOException {
+  private static boolean isBlocked(Path dataFolder, String password) throws IOException {
     String folded = normalise(password);
     // Published lists contain malformed UTF-8, which this reader replaces instead of failing.
     try (BufferedReader lines =
