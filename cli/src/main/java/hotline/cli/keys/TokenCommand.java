@@ -193,7 +193,7 @@ public final class TokenCommand {
   @Command(
       description = {
         "Replaces api.token, which has every right. The old token is refused immediately.",
-        "Named tokens and browser sessions remain valid."
+        "Sessions from one-time links end. Named tokens and the sessions of accounts remain valid."
       },
       footer = "hotline token rotate --data north")
   int rotate(@Mixin NodeOptions node) {
@@ -208,8 +208,8 @@ public final class TokenCommand {
               (output, _) -> {
                 output.printLine(file + " has a new token. Give it to the programs that need it.");
                 output.printLine(
-                    "Browser sessions remain open. If the old token was stolen, also stop the node"
-                        + " and delete sessions.json.",
+                    "Screens that were opened with a one-time link now show no alarms. Open them again"
+                        + " with a link from hotline page.",
                     Tone.CARE);
               });
         });

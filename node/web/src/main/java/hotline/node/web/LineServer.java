@@ -114,7 +114,11 @@ public final class LineServer implements AutoCloseable {
         new LayerRoutes(
             layers, hostNames, RestoreMark.of(Accounts.inDataFolder(settings.dataFolder())));
     trustedProxies = settings.site().trustedProxies();
-    sessions = new Sessions(new SessionFile(settings.dataFolder().resolve("sessions.json")), clock);
+    sessions =
+        new Sessions(
+            new SessionFile(settings.dataFolder().resolve("sessions.json")),
+            clock,
+            token::generation);
     accessGuard =
         new AccessGuard(
             token,

@@ -28,7 +28,7 @@ public final class SessionFile {
    * @param digest the digest of the session's secret
    * @param account the account that signed in, or null if a one-time link was used
    * @param opening the value of {@link hotline.node.account.Account#sessionInvalidationStamp} at
-   *     sign-in, or null without an account
+   *     sign-in or, without an account, that of {@link ApiToken#generation}
    * @param acted when the last form was submitted; without an account, the hour of the last use
    * @param kept the values that the pages store in the session
    */

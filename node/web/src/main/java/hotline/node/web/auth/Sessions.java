@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * sessions loses its least recently used one. This class is thread-safe.
  *
  * <p>A session that was opened with a one-time link lasts a day. On a node without accounts, that
- * day is counted from the session's last use, so that the screen at a duty post stays open.
+ * day is counted from the session's last use, so that the screen at a duty post stays open. It ends
+ * when the API token is rotated, because the holder of that token could obtain the link.
  *
  * <p>A {@link SignIn} becomes idle an hour after the user last submitted a form, and expires after
  * twelve hours. The session still displays pages until a week after it was opened, so that a lapsed
@@ -51,6 +53,9 @@ public final class Sessions implements AutoCloseable {
 
   private final InstantSource clock;
 
+  /** Identifies the current API token. It can read a file, so it is never called under a lock. */
+  private final Supplier<String> tokenGeneration;
+
   /**
    * The file in which sessions are saved. Its monitor serialises the writes, and is never acquired
    * while another lock is held.
@@ -65,13 +70,20 @@ public final class Sessions implements AutoCloseable {
   /** The sessions by the digest of their secret, least recently used first. Guarded by this. */
   private final Map<String, Session> sessionsByDigest = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Loads the sessions that were open when the node last stopped. */
-  public Sessions(SessionFile file, InstantSource clock) {
+  /**
+   * Loads the sessions that were open when the node last stopped.
+   *
+   * @param tokenGeneration returns a value that changes when the API token is rotated
+   */
+  public Sessions(SessionFile file, InstantSource clock, Supplier<String> tokenGeneration) {
     this.clock = clock;
     this.file = file;
-    file.read()
-        .forEach(
-            each -> sessionsByDigest.put(each.digest(), new Session(each, this::scheduleSave)));
+    this.tokenGeneration = tokenGeneration;
+    for (SessionFile.SavedSession each : file.read()) {
+      // Releases up to 0.10.0 stored no stamp for a link, which is then bound to the present token.
+      String stamp = Objects.requireNonNullElseGet(each.opening(), tokenGeneration);
+      sessionsByDigest.put(each.digest(), new Session(each, stamp, this::scheduleSave));
+    }
   }
 
   /**
@@ -79,7 +91,15 @@ public final class Sessions implements AutoCloseable {
    *
    * @param account the account that signed in, or null if a one-time link was used
    */
-  synchronized String openSession(@Nullable Account account) {
+  String openSession(@Nullable Account account) {
+    return openSession(account, credentialStampOf(account));
+  }
+
+  private String credentialStampOf(@Nullable Account account) {
+    return account == null ? tokenGeneration.get() : account.sessionInvalidationStamp();
+  }
+
+  private synchronized String openSession(@Nullable Account account, String credentialStamp) {
     Instant now = clock.instant();
     sessionsByDigest.values().removeIf(session -> !session.expiresAt().isAfter(now));
     String name = account == null ? null : account.name();
@@ -88,10 +108,9 @@ public final class Sessions implements AutoCloseable {
     }
     String secret = Secrets.generateSecret();
     String digest = Secrets.digest(secret);
-    String credentialStamp = account == null ? null : account.sessionInvalidationStamp();
     var newSession =
         new SessionFile.SavedSession(digest, name, credentialStamp, now, now, Map.of());
-    sessionsByDigest.put(digest, new Session(newSession, this::scheduleSave));
+    sessionsByDigest.put(digest, new Session(newSession, credentialStamp, this::scheduleSave));
     scheduleSave();
     return secret;
   }
@@ -102,10 +121,11 @@ public final class Sessions implements AutoCloseable {
    * values and the names of recent actions, so that a repeated STOP is still recognised.
    */
   String replaceSession(String previousSecret, @Nullable Account account) {
+    String credentialStamp = credentialStampOf(account);
     String secret;
     synchronized (this) {
       Session previous = sessionsByDigest.remove(Secrets.digest(previousSecret));
-      secret = openSession(account);
+      secret = openSession(account, credentialStamp);
       if (previous == null) {
         return secret;
       }
@@ -116,10 +136,13 @@ public final class Sessions implements AutoCloseable {
   }
 
   /** Returns the open session that is the given one, or has replaced it in the same browser. */
-  synchronized Optional<Session> findCurrent(Session earlier) {
-    Instant now = clock.instant();
-    return sessionsByDigest.values().stream()
-        .filter(each -> each.browser.equals(earlier.browser) && each.expiresAt().isAfter(now))
+  Optional<Session> findCurrent(Session earlier) {
+    List<Session> all;
+    synchronized (this) {
+      all = List.copyOf(sessionsByDigest.values());
+    }
+    return all.stream()
+        .filter(each -> each.browser.equals(earlier.browser) && isOpen(each))
         .findFirst();
   }
 
@@ -132,11 +155,18 @@ public final class Sessions implements AutoCloseable {
     sessionsByDigest.remove(largest.getFirst());
   }
 
-  /** Returns the session with the given secret, if it has not expired. */
-  synchronized Optional<Session> find(String secret) {
-    Instant now = clock.instant();
-    return Optional.ofNullable(sessionsByDigest.get(Secrets.digest(secret)))
-        .filter(session -> session.expiresAt().isAfter(now));
+  /** Returns the session with the given secret, if it has not ended. */
+  Optional<Session> find(String secret) {
+    Session session;
+    synchronized (this) {
+      session = sessionsByDigest.get(Secrets.digest(secret));
+    }
+    return Optional.ofNullable(session).filter(this::isOpen);
+  }
+
+  private boolean isOpen(Session session) {
+    return session.expiresAt().isAfter(clock.instant())
+        && (session.account != null || session.credentialStamp.equals(tokenGeneration.get()));
   }
 
   /**
@@ -234,7 +264,7 @@ public final class Sessions implements AutoCloseable {
   /** The session of one browser. */
   public static final class Session {
     private final @Nullable String account;
-    private final @Nullable String credentialStamp;
+    private final String credentialStamp;
     private final Instant openedAt;
     private final Runnable onChange;
 
@@ -250,9 +280,9 @@ public final class Sessions implements AutoCloseable {
     /** The key of the provider's ID token, or an empty string. It is not persisted. */
     private volatile String signOutHintKey = "";
 
-    private Session(SessionFile.SavedSession saved, Runnable onChange) {
+    private Session(SessionFile.SavedSession saved, String credentialStamp, Runnable onChange) {
       this.account = saved.account();
-      this.credentialStamp = saved.opening();
+      this.credentialStamp = credentialStamp;
       this.openedAt = saved.opened();
       this.lastActivity = saved.acted();
       this.storedValues = new HashMap<>(saved.kept());

@@ -146,7 +146,7 @@ class LineServerTest {
     assertThat(tickets.redeem(issued.get(2))).isFalse();
 
     SessionFile file = new SessionFile(folder.resolve("sessions.json"));
-    try (Sessions sessions = new Sessions(file, () -> now[0])) {
+    try (Sessions sessions = new Sessions(file, () -> now[0], () -> "")) {
       List<String> open = Stream.generate(() -> sessions.openSession(null)).limit(65).toList();
       assertThat(sessions.find(open.getFirst())).isEmpty();
       assertThat(sessions.find(open.get(1))).isPresent();

@@ -316,7 +316,7 @@ class ScopedTokenWebTest {
   }
 
   @Test
-  void rotationEndsTheOldTokenWithItsStreamsAndLinksButSignsNoScreenOut() throws Exception {
+  void rotationEndsTheOldTokenWithItsStreamsAndLinksAndTheirSessions() throws Exception {
     Path file = folder.resolve("api.token");
     String old = Files.readString(file).strip();
     String named = createToken("reader", TokenScope.READ);
@@ -337,7 +337,7 @@ class ScopedTokenWebTest {
                 .send(HttpRequest.newBuilder(unusedLink).build(), BodyHandlers.discarding())
                 .statusCode())
         .isEqualTo(401);
-    assertThat(web.getAsBrowser("/").statusCode()).isEqualTo(200);
+    assertThat(web.getAsBrowser("/").statusCode()).isEqualTo(401);
     assertThat(ApiToken.loadOrCreate(file).fingerprint()).isEqualTo(cookieSuffix);
   }
 }

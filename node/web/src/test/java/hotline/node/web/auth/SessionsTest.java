@@ -42,6 +42,7 @@ class SessionsTest {
   @TempDir private Path folder;
   private Path sessionFile;
   private Instant now = NOON;
+  private String tokenGeneration = "first";
   private Sessions sessions;
 
   @BeforeEach
@@ -56,7 +57,7 @@ class SessionsTest {
   }
 
   private Sessions openSessions() {
-    return new Sessions(new SessionFile(sessionFile), () -> now);
+    return new Sessions(new SessionFile(sessionFile), () -> now, () -> tokenGeneration);
   }
 
   private void restartSessions() {
@@ -283,5 +284,25 @@ class SessionsTest {
     sessions.openSession(ANNA_ACCOUNT);
     sessions.endSession(thirdSecret);
     assertThat(sessions.findCurrent(first)).isEmpty();
+  }
+
+  @Test
+  void rotationOfTheTokenEndsOnlyTheSessionsFromLinksEvenThoseStoredWithoutAStamp()
+      throws IOException {
+    String link = sessions.openSession(null);
+    String signedIn = sessions.openSession(ANNA_ACCOUNT);
+    sessions.close();
+    String stored = Files.readString(sessionFile);
+    assertThat(stored).contains("\"first\"");
+    Files.writeString(sessionFile, stored.replace("\"first\"", "null"));
+    sessions = openSessions();
+    Sessions.Session fromLink = findSession(link);
+
+    tokenGeneration = "second";
+    assertThat(sessions.findCurrent(fromLink)).isEmpty();
+    restartSessions();
+
+    assertThat(sessions.find(link)).isEmpty();
+    assertThat(sessions.find(signedIn)).isPresent();
   }
 }
