@@ -48,6 +48,7 @@ class TrialCommandTest {
     private final String cookie;
     private final Process process;
     private final String output;
+    private final URI link;
 
     Trial(Object... arguments) throws IOException, InterruptedException {
       process =
@@ -75,12 +76,16 @@ class TrialCommandTest {
               .lines()
               .takeWhile(each -> !each.startsWith("Ctrl+C"))
               .collect(Collectors.joining("\n"));
+      assertThat(output).as("output that may be logged").doesNotContain("ticket");
+      link =
+          URI.create(
+              Cli.runSuccessfully("page --data", Path.of(printed("hotline page --data ")))
+                  .out()
+                  .strip());
       cookie =
           browser
               .send(
-                  HttpRequest.newBuilder(URI.create(printed("page  ")))
-                      .header("Sec-Fetch-Site", "none")
-                      .build(),
+                  HttpRequest.newBuilder(link).header("Sec-Fetch-Site", "none").build(),
                   HttpResponse.BodyHandlers.discarding())
               .headers()
               .firstValue("Set-Cookie")
@@ -98,7 +103,7 @@ class TrialCommandTest {
     }
 
     String origin() {
-      return "http://" + URI.create(printed("page  ")).getAuthority();
+      return "http://" + link.getAuthority();
     }
 
     String get(String path) throws IOException, InterruptedException {

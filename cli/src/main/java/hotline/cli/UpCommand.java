@@ -3,6 +3,7 @@ package hotline.cli;
 import hotline.cli.client.FileException;
 import hotline.cli.command.ExitCode;
 import hotline.cli.command.ServerOptions;
+import hotline.cli.print.Output;
 import hotline.cli.setup.NodeSettings;
 import hotline.cli.setup.PartyFolder;
 import hotline.node.account.Accounts;
@@ -13,7 +14,6 @@ import hotline.node.wiring.Node;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -96,18 +96,19 @@ public final class UpCommand implements Callable<Integer> {
 
   static void printPageInstructions(Node node, NodeConfig config, PrintWriter out) {
     String pages = config.publicUrl().map(Object::toString).orElse(node.address());
-    out.println(signInInstructions(config.data(), pages, node::pageLink));
+    out.println(signInInstructions(config.data(), pages, isWatchedByUser(), node::pageLink));
     node.api().urgentOnly().ifPresent(out::println);
     out.flush();
   }
 
   /**
    * Returns the instructions for opening the web page. They include a one-time link only if users
-   * do not sign in and the output is not a service log, because anyone who reads the link could act
-   * anonymously for the party.
+   * do not sign in and the output is seen only by the user, because anyone who reads the link could
+   * act anonymously for the party.
    */
-  public static String signInInstructions(Path dataFolder, String address, Supplier<String> link) {
-    if (isOutputServiceLog() && !requiresSignIn(dataFolder)) {
+  public static String signInInstructions(
+      Path dataFolder, String address, boolean isWatchedByUser, Supplier<String> link) {
+    if (!isWatchedByUser && !requiresSignIn(dataFolder)) {
       return "For a one-time link to the page run: hotline page --data " + dataFolder;
     }
     return requiresSignIn(dataFolder)
@@ -127,19 +128,11 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns whether standard output goes to the log of a container or to systemd's journal. */
-  private static boolean isOutputServiceLog() {
-    if (ProcessHandle.current().pid() == 1) {
-      return true;
-    }
-    // Child processes inherit JOURNAL_STREAM, so check that it refers to this process's standard
-    // output; see systemd.exec(5).
-    String journal = System.getenv("JOURNAL_STREAM");
-    try {
-      return journal != null
-          && journal.endsWith(":" + Files.getAttribute(Path.of("/dev/stdout"), "unix:ino"));
-    } catch (IOException e) {
-      return true;
-    }
+  /**
+   * Returns whether standard output goes to a terminal. That of a container's first process does
+   * not count, because it is also logged.
+   */
+  private static boolean isWatchedByUser() {
+    return Output.isOnTerminal() && ProcessHandle.current().pid() != 1;
   }
 }

@@ -66,7 +66,7 @@ class OfficerCommandsTest {
   void startPrintsNoOneTimeLinkIfSingleSignOnIsConfigured() throws IOException {
     Files.writeString(
         dataDirectory.resolve("hotline.toml"), "[sso]\nissuer = 'https://id.example'");
-    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", () -> "LINK"))
+    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", true, () -> "LINK"))
         .startsWith("page  http://here/sign-in\n");
   }
 
@@ -74,7 +74,7 @@ class OfficerCommandsTest {
   void accountIsAddedChangedAndDisabled() throws IOException {
     assertThat(runSuccessfully("officer list --data", dataDirectory).out())
         .contains("No officers are set up");
-    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", () -> "LINK"))
+    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", true, () -> "LINK"))
         .isEqualTo("page  LINK");
     Path password = dataDirectory.resolve("anna.txt");
     Files.writeString(password, "correct horse battery\n");
@@ -88,7 +88,7 @@ class OfficerCommandsTest {
                     password)
                 .out())
         .contains("Anna K.", "may sign in");
-    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", () -> "LINK"))
+    assertThat(UpCommand.signInInstructions(dataDirectory, "http://here", true, () -> "LINK"))
         .as("the output of `up` contains no link that bypasses the sign-in")
         .startsWith("page  http://here/sign-in\n")
         .contains("hotline page --data " + dataDirectory)
