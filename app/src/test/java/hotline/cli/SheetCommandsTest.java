@@ -117,6 +117,10 @@ class SheetCommandsTest {
                 .out())
         .contains("7.2 Buffers", "18 Who must agree on an offer: north (was: every party)")
         .contains("Zone west", "Line rhine: removed");
+    Cli.CommandResult misspelt =
+        Cli.run("terms change --without rhein --data", line.northData, "--out", out);
+    assertThat(misspelt.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(misspelt.err()).contains("--without", "rhein");
     Cli.CommandResult invalid =
         Cli.run("terms change --set liars=9 --set host=", "--data", line.northData, "--out", out);
     assertThat(invalid.code()).isEqualTo(ExitCode.USAGE);

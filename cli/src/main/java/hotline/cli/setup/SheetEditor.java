@@ -10,6 +10,7 @@ import hotline.node.service.terms.DraftedLines;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,13 +103,23 @@ public final class SheetEditor {
     return this;
   }
 
-  /** Removes the rows with these names from every list. */
-  public SheetEditor removeRows(List<String> names) {
-    if (!names.isEmpty()) {
+  /**
+   * Removes the rows with these names from every list.
+   *
+   * @param removedElsewhere the names that need no row, because they are those of leaving parties
+   * @throws IllegalArgumentException if any other name is in no list
+   */
+  public SheetEditor removeRows(List<String> names, List<String> removedElsewhere) {
+    for (String name : new LinkedHashSet<>(names)) {
+      boolean isKnown = removedElsewhere.contains(name);
       for (String clause : NAMED_LIST_CLAUSES) {
         List<String> all = currentValues(clause);
-        all.removeIf(value -> names.contains(rowName(value)));
+        isKnown |= all.removeIf(value -> rowName(value).equals(name));
         editedValues.put(clause, all);
+      }
+      if (!isKnown) {
+        throw new IllegalArgumentException(
+            "--without: the terms have no party or value with the name " + name + ".");
       }
     }
     return this;

@@ -327,7 +327,7 @@ public final class TermsCommand {
                       new SheetEditor(
                               Sheet.forNextTerms(
                                   before, GuestFiles.readPartyTerms(orEmpty(parties)), leaving))
-                          .removeRows(orEmpty(without))
+                          .removeRows(orEmpty(without), leaving)
                           .add("categories", orEmpty(categories))
                           .add("third-parties", orEmpty(thirdParties))
                           .set("separation-horizontal", horizontal)
