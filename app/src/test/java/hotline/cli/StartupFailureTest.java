@@ -70,6 +70,14 @@ class StartupFailureTest {
   }
 
   @Test
+  void recordIsServedWithoutAuthenticationOnlyIfThatIsAskedForByName() throws IOException {
+    Path settings = line.northData.resolve("hotline.toml");
+    Files.writeString(settings, Files.readString(settings).replace("plain-peers = true", ""));
+
+    assertNorthDoesNotStart("--peer-listen", "--plain-peers");
+  }
+
+  @Test
   void startupErrorNamesPortInUse() throws IOException {
     try (ServerSocket taken =
         new ServerSocket(0, 1, InetAddress.getByAddress(LOOPBACK_ADDRESS_BYTES))) {

@@ -155,6 +155,12 @@ class TrialCommandTest {
     JsonNode firstTime;
     try (var trial = new Trial(recording(), "--ours", "00a001", "--speed", 3, "--data", data)) {
       address = trial.origin();
+      try (HttpClient stranger = HttpClient.newHttpClient()) {
+        var request = HttpRequest.newBuilder(URI.create(address + "/peer/v1/record/checkpoint"));
+        assertThat(
+                stranger.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
+            .isEqualTo(401);
+      }
       assertThat(trial.output).containsOnlyOnce("http://").contains("ready ");
       AWAIT.until(() -> !encounters(data).isEmpty(), "an encounter is logged");
       firstTime = encounters(data).at("/0/at");

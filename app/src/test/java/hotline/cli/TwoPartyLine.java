@@ -45,8 +45,9 @@ public final class TwoPartyLine implements AutoCloseable {
   private TwoPartyLine(Path folder, String northAddress, String southAddress) throws IOException {
     this(
         folder,
-        new Cli.ArgumentGroup("--listen", northAddress),
-        new Cli.ArgumentGroup("--listen", southAddress, "--follow", "http://" + northAddress));
+        new Cli.ArgumentGroup("--plain-peers --listen", northAddress),
+        new Cli.ArgumentGroup(
+            "--plain-peers --listen", southAddress, "--follow", "http://" + northAddress));
   }
 
   private TwoPartyLine(Path folder, Cli.ArgumentGroup northFlags, Cli.ArgumentGroup southFlags)

@@ -61,6 +61,12 @@ public final class UpCommand implements Callable<Integer> {
         printSetupInstructions(out, config);
         return ExitCode.REFUSED;
       }
+      if (Node.servesPlainPeers(config)
+          && !settings.readWithOverrides(dataFolder).allowsPlainPeers()) {
+        throw new IOException(
+            "Without a port for other nodes, every user of this machine could read the record. Add"
+                + " --peer-listen HOST:PORT, or --plain-peers if the record is not confidential.");
+      }
       var launcher =
           new NodeLauncher(
               dataFolder, () -> settings.loadConfig(dataFolder), spec.commandLine().getErr());

@@ -189,6 +189,7 @@ public final class CheatingChapter implements Chapter {
       NodeConfigFile.forParty(demo.south().party())
           .withSetting("host", host)
           .withSetting("follow", UNREACHABLE_HOST)
+          .withSetting("plain-peers", true)
           .writeIfAbsent(copy);
     } catch (IOException e) {
       throw new DemoException("Cannot copy South's data: " + e.getMessage(), e);

@@ -83,6 +83,7 @@ public final class Setup {
         NodeConfigFile.forParty(party)
             .withSetting("listen", usesTls ? "127.0.0.1:0" : own.getAuthority())
             .withSetting("peer-listen", usesTls ? own.getAuthority() : null)
+            .withSetting("plain-peers", !usesTls)
             .withSetting("host", DemoNames.NORTH)
             .withSetting("follow", isHost ? null : addresses.north().toString())
             .withSetting(

@@ -6,6 +6,7 @@ import hotline.node.base.CloseStack;
 import hotline.node.base.EntryCounts;
 import hotline.node.base.Heartbeats;
 import hotline.node.config.NodeConfig;
+import hotline.node.keys.LineFolder;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.reverse.ReverseChannels;
@@ -69,7 +70,7 @@ public final class Node implements AutoCloseable {
   }
 
   /**
-   * Starts a node whose data folder already has a line ({@link hotline.node.keys.LineFolder}).
+   * Starts a node whose data folder already has a line ({@link LineFolder}).
    *
    * @param pagesFactory creates the pages from the node's API
    * @throws IOException if the node cannot start; the message explains what to do
@@ -217,8 +218,18 @@ public final class Node implements AutoCloseable {
             ? new ServerConfig.TlsSettings(tls.newWebPort(), NodeTls.reachableHostNames(config))
             : null;
     return settings
-        .withTlsAndPeerAccess(tlsSettings, config.tls().peers() == null)
+        .withTlsAndPeerAccess(tlsSettings, servesPlainPeers(config))
         .withSite(config.site());
+  }
+
+  /**
+   * Returns whether a node would serve the peer API, and thus the record, on the port of its pages
+   * and without authentication. That of a trial or of a former line has no peer to serve.
+   */
+  public static boolean servesPlainPeers(NodeConfig config) throws IOException {
+    return config.tls().peers() == null
+        && !config.isTrial()
+        && !new LineFolder(config.data()).readPartyFiles().isEmpty();
   }
 
   private static @Nullable PeerServer startPeerServer(NodeConfig config, NodeWiring wiring)

@@ -136,6 +136,11 @@ public record NodeConfigFile(ObjectNode values) {
     return bindToSettings().adminPage();
   }
 
+  /** Returns whether the user accepts that other nodes are served without authentication. */
+  public boolean allowsPlainPeers() {
+    return bindToSettings().plainPeers();
+  }
+
   private Settings bindToSettings() {
     try {
       return TOML_MAPPER.treeToValue(

@@ -44,12 +44,17 @@ record Settings(
             flag = "--tls")
         Boolean tls,
     @Setting(
-            help =
-                "The address for other nodes (mutual TLS). If unset, they use the pages' port"
-                    + " without TLS.",
+            help = "The address for other nodes (mutual TLS).",
             example = "'0.0.0.0:8501'",
             flag = "--peer-listen HOST:PORT")
         @Nullable String peerListen,
+    @Setting(
+            help =
+                "Without peer-listen, serve other nodes on the pages' port, where every user of this"
+                    + " machine can read the record.",
+            defaultValue = "false",
+            flag = "--plain-peers")
+        Boolean plainPeers,
     @Setting(
             help = "The host names and IP addresses at which others reach this machine.",
             defaultValue = "[]",

@@ -406,6 +406,10 @@ class NodeConfigTest {
     assertThat(NodeConfigFile.parse("admin-page = true").hasAdminPage()).isTrue();
     assertThat(NodeConfigFile.EMPTY.hasAdminPage()).isFalse();
     keys.add("admin-page");
+    // The command "up" reads this setting only to decide whether it may start.
+    assertThat(NodeConfigFile.parse("plain-peers = true").allowsPlainPeers()).isTrue();
+    assertThat(NodeConfigFile.EMPTY.allowsPlainPeers()).isFalse();
+    keys.add("plain-peers");
     // These two can only be set together.
     String withKey = "party = 'a'\ntls = true\npeer-listen = '[::1]:1'\ncertificate-key = 'k'\n";
     assertThat(
