@@ -11,7 +11,7 @@ import hotline.api.request.Request;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlannedMove;
-import hotline.node.wiring.Node;
+import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Chance;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,11 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -39,7 +34,6 @@ import java.util.function.Predicate;
  * conflict with those of other seeds.
  */
 public final class SeparationOracle {
-  private static final int CONCURRENT_SCENARIO_COUNT = 8;
 
   /**
    * The index of the flight that is submitted to the node's conflict check before it is declared.
@@ -49,13 +43,13 @@ public final class SeparationOracle {
 
   private final TwoNodeDriver driver;
   private final Instant scenarioStartTime =
-      Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofHours(2));
+      TwoNodes.START.truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofHours(2));
 
   /** The generated flights of each random seed, as originally entered and before any move. */
   private final Map<Long, List<Flight>> enteredFlightsBySeed = new LinkedHashMap<>();
 
   /** The current version of each flight, with all moves applied, keyed by the flight's label. */
-  private final Map<String, Flight> currentFlightByLabel = new ConcurrentHashMap<>();
+  private final Map<String, Flight> currentFlightByLabel = new HashMap<>();
 
   private final Map<String, String> noticeIdByFlightLabel = new HashMap<>();
   private final Map<String, String> flightLabelByNoticeId = new HashMap<>();
@@ -75,44 +69,45 @@ public final class SeparationOracle {
    * Runs one scenario for each seed on the given nodes, and returns the checker that holds the
    * results. The nodes' line must have the default terms and no notices.
    */
-  public static SeparationChecker run(Map<String, Node> nodes, List<Long> seeds) {
-    return run(nodes, seeds, _ -> false);
+  public static SeparationChecker run(TwoNodes line, List<Long> seeds) {
+    return run(line, seeds, _ -> false);
   }
 
   /** Runs the same scenarios with about half of the flights declared broadly. */
-  public static SeparationChecker runWithBroadFlights(Map<String, Node> nodes, List<Long> seeds) {
-    return run(nodes, seeds, flight -> Chance.of(flight.label().hashCode()).oneIn(2));
+  public static SeparationChecker runWithBroadFlights(TwoNodes line, List<Long> seeds) {
+    return run(line, seeds, flight -> Chance.of(flight.label().hashCode()).oneIn(2));
   }
 
-  private static SeparationChecker run(
-      Map<String, Node> nodes, List<Long> seeds, Predicate<Flight> isBroad) {
+  private static SeparationChecker run(TwoNodes line, List<Long> seeds, Predicate<Flight> isBroad) {
     if (seeds.size() > Site.SITE_COUNT) {
       throw new IllegalArgumentException("a line has room for " + Site.SITE_COUNT + " seeds");
     }
-    SeparationOracle oracle = new SeparationOracle(new TwoNodeDriver(nodes), seeds, isBroad);
+    SeparationOracle oracle = new SeparationOracle(new TwoNodeDriver(line), seeds, isBroad);
     ConflictSnapshot declared = oracle.declareAllFlights();
     oracle.runPlanners(declared, oracle.applyProposedShifts(declared));
     return oracle.checker;
   }
 
   private ConflictSnapshot declareAllFlights() {
-    forEachSeed(seed -> {
-      List<Flight> earlierFlights = new ArrayList<>();
-      for (Flight flight : requireNonNull(enteredFlightsBySeed.get(seed))) {
-        NoticeRequest.Declare request =
-            new DeclarationWriter(Site.of(seed, scenarioStartTime), flight)
-                .buildRequest(driver.api(flight.party())).toBuilder()
-                    .broad(isBroad.test(flight))
-                    .build();
-        if (seed % 2 != 0 && earlierFlights.size() == PRECHECKED_FLIGHT_INDEX) {
-          earlierFlights.add(checkAndDeclare(flight, request, earlierFlights));
-        } else {
-          driver.submit(flight.party(), request);
-          earlierFlights.add(flight);
-        }
-      }
-      earlierFlights.forEach(flight -> currentFlightByLabel.put(flight.label(), flight));
-    });
+    enteredFlightsBySeed
+        .keySet()
+        .forEach(seed -> {
+          List<Flight> earlierFlights = new ArrayList<>();
+          for (Flight flight : requireNonNull(enteredFlightsBySeed.get(seed))) {
+            NoticeRequest.Declare request =
+                new DeclarationWriter(Site.of(seed, scenarioStartTime), flight)
+                    .buildRequest(driver.api(flight.party())).toBuilder()
+                        .broad(isBroad.test(flight))
+                        .build();
+            if (seed % 2 != 0 && earlierFlights.size() == PRECHECKED_FLIGHT_INDEX) {
+              earlierFlights.add(checkAndDeclare(flight, request, earlierFlights));
+            } else {
+              driver.submit(flight.party(), request);
+              earlierFlights.add(flight);
+            }
+          }
+          earlierFlights.forEach(flight -> currentFlightByLabel.put(flight.label(), flight));
+        });
     TwoNodeDriver.PARTY_NAMES.forEach(
         party -> noticeIdByFlightLabel.putAll(driver.noticeIdsByLabel(party)));
     noticeIdByFlightLabel.forEach((label, noticeId) -> flightLabelByNoticeId.put(noticeId, label));
@@ -154,13 +149,15 @@ public final class SeparationOracle {
    * node's {@code findShift} query proposes. The remaining conflicts are left for the planner.
    */
   private ConflictSnapshot applyProposedShifts(ConflictSnapshot declared) {
-    Set<String> moved = ConcurrentHashMap.newKeySet();
-    forEachSeed(seed -> {
-      if (seed % 2 == 0) {
-        shiftFirstConflictingFlight(requireNonNull(enteredFlightsBySeed.get(seed)), declared)
-            .ifPresent(moved::add);
-      }
-    });
+    Set<String> moved = new HashSet<>();
+    enteredFlightsBySeed
+        .keySet()
+        .forEach(seed -> {
+          if (seed % 2 == 0) {
+            shiftFirstConflictingFlight(requireNonNull(enteredFlightsBySeed.get(seed)), declared)
+                .ifPresent(moved::add);
+          }
+        });
     ConflictSnapshot after = takeSnapshot();
     checker.checkMoves("find-shift", declared, after);
     checker.checkMovedFlightsAreClear(moved, after);
@@ -310,14 +307,5 @@ public final class SeparationOracle {
 
   private String flightLabelOf(String noticeId) {
     return requireNonNull(flightLabelByNoticeId.get(noticeId));
-  }
-
-  private void forEachSeed(Consumer<Long> action) {
-    try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENT_SCENARIO_COUNT)) {
-      enteredFlightsBySeed.keySet().stream()
-          .map(seed -> CompletableFuture.runAsync(() -> action.accept(seed), threads))
-          .toList()
-          .forEach(CompletableFuture::join);
-    }
   }
 }

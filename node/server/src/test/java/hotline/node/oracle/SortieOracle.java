@@ -6,7 +6,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlannedMove;
 import hotline.node.oracle.SeparationModel.Approach;
-import hotline.node.wiring.Node;
+import hotline.node.scenario.TwoNodes;
 import hotline.testkit.Chance;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,9 +40,9 @@ public final class SortieOracle {
   private int stageCount;
 
   /** Declares and flies the sorties of each seed. The line must have the default terms. */
-  public SortieOracle(Map<String, Node> nodes, List<Long> seeds) {
-    driver = new TwoNodeDriver(nodes);
-    Instant epoch = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(3));
+  public SortieOracle(TwoNodes line, List<Long> seeds) {
+    driver = new TwoNodeDriver(line);
+    Instant epoch = TwoNodes.START.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(3));
     for (long seed : seeds) {
       Chance chance = Chance.of(seed);
       List<String> labels = new ArrayList<>();

@@ -12,8 +12,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlanState;
-import hotline.node.scenario.Waiting;
-import hotline.node.wiring.Node;
+import hotline.node.scenario.TwoNodes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Operates the nodes of North and South through their public API in the separation tests, and waits
  * for their background work to finish.
  */
-record TwoNodeDriver(Map<String, Node> nodes) {
+record TwoNodeDriver(TwoNodes line) {
   static final List<String> PARTY_NAMES = List.of("north", "south");
 
   /** The timeout of each wait. It leaves time to plan the 120 sorties of the long suite. */
@@ -35,7 +34,7 @@ record TwoNodeDriver(Map<String, Node> nodes) {
   private static final String MARKER_FLIGHT_LABEL = "MARKER";
 
   LineApi api(String party) {
-    return requireNonNull(nodes.get(party)).api();
+    return requireNonNull(line.nodes.get(party)).api();
   }
 
   /** Submits a request, and waits until both nodes have its statement in their record. */
@@ -146,6 +145,6 @@ record TwoNodeDriver(Map<String, Node> nodes) {
   }
 
   void waitUntil(String description, BooleanSupplier condition) {
-    Waiting.until(condition, description, TIMEOUT, nodes);
+    line.waitUntil(condition, description, TIMEOUT);
   }
 }

@@ -54,9 +54,14 @@ record ScenarioTime(InstantSource clock, Threads threads, SecureRandom random) {
 
   /** Lets time pass until the condition is true, and describes the nodes on timeout. */
   void waitUntil(BooleanSupplier condition, String description, Map<String, Node> nodes) {
+    waitUntil(condition, description, WAIT_TIMEOUT, nodes);
+  }
+
+  void waitUntil(
+      BooleanSupplier condition, String description, Duration timeout, Map<String, Node> nodes) {
     if (!(threads instanceof StepThreads simulation)) {
-      Waiting.until(condition, description, WAIT_TIMEOUT, nodes);
-    } else if (!simulation.advanceUntil(condition, WAIT_TIMEOUT)) {
+      Waiting.until(condition, description, timeout, nodes);
+    } else if (!simulation.advanceUntil(condition, timeout)) {
       throw new AssertionError(
           "timed out waiting for: " + Waiting.describeNodes(description, nodes));
     }

@@ -516,6 +516,11 @@ public final class TwoNodes implements AutoCloseable {
     time.waitUntil(condition, description, nodes);
   }
 
+  /** Works like {@link #waitUntil(BooleanSupplier, String)} with another timeout. */
+  public void waitUntil(BooleanSupplier condition, String description, Duration timeout) {
+    time.waitUntil(condition, description, timeout, nodes);
+  }
+
   @Override
   public void close() throws IOException {
     for (String party : extraPeerNames) {

@@ -145,13 +145,23 @@ public class BundleTest {
                         && report.contains("Closed since "))
                 .isPresent(),
         "the bundle contains all statements");
-    return line.north().bundles().exportIncident(incidentId).content().toByteArray();
+    return line.north().bundles().exportIncident(incidentId, true).content().toByteArray();
   }
 
   /** Returns the bundle of an incident, or empty if it cannot be exported yet. */
   public static Optional<byte[]> tryExportBundle(LineApi api, String incidentId) {
+    return tryExportBundle(api, incidentId, false);
+  }
+
+  /**
+   * Works like {@link #tryExportBundle(LineApi, String)}, and can include files that were not
+   * handed over.
+   */
+  public static Optional<byte[]> tryExportBundle(
+      LineApi api, String incidentId, boolean withPrivateFiles) {
     try {
-      return Optional.of(api.bundles().exportIncident(incidentId).content().toByteArray());
+      return Optional.of(
+          api.bundles().exportIncident(incidentId, withPrivateFiles).content().toByteArray());
     } catch (RefusedException e) {
       return Optional.empty();
     } catch (java.io.IOException e) {

@@ -54,7 +54,7 @@ class SeparationOracleTest {
   void broadFlightsAreSeparatedFromAllOthers(@TempDir Path folder) throws IOException {
     List<Long> seeds = Suite.selectSeeds(2 * MIN_SEED_COUNT, 400).boxed().toList();
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      SeparationChecker findings = SeparationOracle.runWithBroadFlights(line.nodes, seeds);
+      SeparationChecker findings = SeparationOracle.runWithBroadFlights(line, seeds);
 
       assertThat(findings.violations()).isEmpty();
       if (seeds.size() >= MIN_SEED_COUNT) {
@@ -73,7 +73,7 @@ class SeparationOracleTest {
   void sortiesThatLoseSeparationAreShownAsConflicts(@TempDir Path folder) throws IOException {
     List<Long> seeds = Suite.selectSeeds(2 * MIN_SORTIE_SEED_COUNT, 30).boxed().toList();
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      var oracle = new SortieOracle(line.nodes, seeds);
+      var oracle = new SortieOracle(line, seeds);
       oracle.shiftAtRandom();
       oracle.applyPlans();
 
@@ -91,7 +91,7 @@ class SeparationOracleTest {
 
   static SeparationChecker runOracle(Path folder, List<Long> seeds) throws IOException {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      return SeparationOracle.run(line.nodes, seeds);
+      return SeparationOracle.run(line, seeds);
     }
   }
 }

@@ -321,7 +321,7 @@ class SharedPositionsTest extends SharingScenario {
   }
 
   private static Optional<BundleCheck.Result> checkBundle(TwoNodes line, String incident) {
-    return BundleTest.tryExportBundle(line.north(), incident)
+    return BundleTest.tryExportBundle(line.north(), incident, true)
         .map(bytes -> {
           try {
             return new BundleCheck(Archive.unpack(bytes), Map.of()).run();
