@@ -75,6 +75,7 @@ public final class MessageRules implements Messages {
 
   private final EarlyReplies earlyReplies;
   private final EvictedStops evictedStops = new EvictedStops();
+  private final ArrangementLog arrangements;
 
   /** Identifies an answer, and the message that it answers. */
   private record AnswerKey(StatementId message, StatementId answer) {}
@@ -82,6 +83,7 @@ public final class MessageRules implements Messages {
   public MessageRules(Agreement agreement) {
     this.agreement = agreement;
     this.earlyReplies = new EarlyReplies(agreement);
+    this.arrangements = new ArrangementLog(agreement, messages);
     this.retainedMessageIds =
         new RecentStatements<>(agreement, MESSAGES_PER_PARTY_MAX, MESSAGE_BYTES_PER_PARTY_MAX);
     this.retainedAnswers =
@@ -272,6 +274,7 @@ public final class MessageRules implements Messages {
         messages.put(message.id(), message);
         earlyReplies.removeRepliesTo(message.id());
         evictedStops.onMessageRecorded(message);
+        arrangements.onMessageRecorded(message);
         retain(message);
       }
       case DeliveryChanged(StatementId id, Delivery delivery) -> {
@@ -363,6 +366,7 @@ public final class MessageRules implements Messages {
   }
 
   private void evictMessage(StatementId id) {
+    arrangements.beforeEviction(id, MessageRules::estimateHeapBytes);
     LineMessage message = messages.remove(id);
     translationIdsByMessage.remove(id);
     if (message != null) {
@@ -400,6 +404,11 @@ public final class MessageRules implements Messages {
   @Override
   public EvictedStops evictedStops() {
     return evictedStops;
+  }
+
+  @Override
+  public ArrangementLog arrangements() {
+    return arrangements;
   }
 
   @Override

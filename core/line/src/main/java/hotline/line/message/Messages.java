@@ -21,6 +21,9 @@ public interface Messages {
    */
   EvictedStops evictedStops();
 
+  /** Returns the proposals of arrangements, whose states do not depend on the retained messages. */
+  ArrangementLog arrangements();
+
   /** Returns the latest messages, newest first. */
   List<LineMessage> latestMessages(int limit);
 

@@ -3,10 +3,6 @@ package hotline.node.service.notice;
 import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.flight.FlightAirspace;
 import hotline.line.arrangement.ArrangementCheck;
-import hotline.line.arrangement.ArrangementLog;
-import hotline.line.arrangement.ArrangementLog.Ending;
-import hotline.line.arrangement.ArrangementLog.OwnedFlight;
-import hotline.line.arrangement.ArrangementLog.Proposal;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
@@ -15,7 +11,10 @@ import hotline.line.body.NoticeBody;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
-import hotline.line.message.Delivery;
+import hotline.line.message.ArrangementLog;
+import hotline.line.message.ArrangementLog.Ending;
+import hotline.line.message.ArrangementLog.OwnedFlight;
+import hotline.line.message.ArrangementLog.Proposal;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
@@ -38,9 +37,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the state of each conflict's arrangement from the record and the stored volumes
- * (spec/arrangements.md). Nothing is stored, so the state survives a restart and can be replayed.
- * In every doubt, the conflict is not arranged.
+ * Derives the state of each conflict's arrangement from the line's {@link ArrangementLog} and the
+ * stored volumes (spec/arrangements.md). Nothing else is stored, so the state survives a restart
+ * and can be replayed. In every doubt, the conflict is not arranged.
  *
  * <p>This class is thread-safe.
  */
@@ -91,22 +90,13 @@ final class Arrangements {
     verifier = new ArrangementVerifier(context, store);
   }
 
-  private ArrangementLog log() {
-    return context
-        .view()
-        .facts()
-        .messages()
-        .derive(ArrangementLog.class, messages -> new ArrangementLog(messages.stream()));
-  }
-
   /** Returns the proposals for a pair that may still conflict, in record order. */
   List<Proposal> proposalsFor(PairState pair) {
+    var own = new OwnedFlight(context.party(), pair.own().entity());
+    var other = new OwnedFlight(pair.otherParty(), pair.other().entity());
     return ConflictTracker.mayStillConflict(pair)
-        ? log()
-            .proposalsFor(
-                context.config().mode(),
-                new OwnedFlight(context.party(), pair.own().entity()),
-                new OwnedFlight(pair.otherParty(), pair.other().entity()))
+        ? context.read(state ->
+            state.messages().arrangements().proposalsFor(context.config().mode(), own, other))
         : List.of();
   }
 
@@ -116,37 +106,38 @@ final class Arrangements {
 
   /** Returns the state of the latest proposal for a pair that has been answered AFFIRM. */
   Optional<Status> arrangementOf(PairState pair) {
-    List<Proposal> all = proposalsFor(pair);
-    long nextIndex = Long.MAX_VALUE;
-    for (Proposal each : all.reversed()) {
-      Delivery.Answered affirm = each.affirm().orElse(null);
-      if (affirm != null) {
-        return Optional.of(statusAfterAffirm(pair, each, isTimely(each, affirm, nextIndex)));
-      }
-      nextIndex = each.message().index();
-    }
-    return Optional.empty();
+    return latestAgreed(pair).map(each -> statusAfterAffirm(pair, each));
   }
 
-  private boolean isTimely(Proposal proposal, Delivery.Answered affirm, long nextProposalIndex) {
+  private Optional<Proposal> latestAgreed(PairState pair) {
+    return proposalsFor(pair).reversed().stream()
+        .filter(each -> each.affirm().isPresent())
+        .findFirst();
+  }
+
+  private boolean isTimely(Proposal proposal) {
     long index = affirmIndexOf(proposal);
     Instant latestArrival = Micros.toInstant(proposal.lapseTimeUs()).plus(ANSWER_TRANSIT_MAX);
-    return affirm.timeUs() <= proposal.lapseTimeUs()
-        && index <= nextProposalIndex
+    return proposal.affirm().orElseThrow().timeUs() <= proposal.lapseTimeUs()
+        && index <= proposal.nextIndex()
         && (proposal.addressee().equals(context.party())
             || index == Long.MAX_VALUE
             || context.view().receivedAt(index).filter(latestArrival::isBefore).isEmpty());
   }
 
-  private Status statusAfterAffirm(PairState pair, Proposal proposal, boolean isTimely) {
+  private Status statusAfterAffirm(PairState pair, Proposal proposal) {
     // A message that is recorded between these two reads must not be missed.
     Optional<Ending> unrecorded =
         unrecordedEndings.get().stream().filter(each -> each.ends(proposal)).findFirst();
-    Ending ending = log().endingOf(proposal).or(() -> unrecorded).orElse(null);
+    Ending ending =
+        context
+            .read(state -> state.messages().arrangements().endingOf(proposal.message().id()))
+            .or(() -> unrecorded)
+            .orElse(null);
     if (ending != null) {
       return new Status(proposal, ArrangementState.ENDED, ending.reason(), ending);
     }
-    if (!isTimely) {
+    if (!isTimely(proposal)) {
       return new Status(proposal, ArrangementState.ENDED, EndReason.LAPSED, null);
     }
     return verify(pair, proposal, ArrangementState.AGREED, ArrangementState.ENDED)
@@ -159,7 +150,7 @@ final class Arrangements {
   /** Returns the state of the latest proposal for a pair, unless it has been answered AFFIRM. */
   Optional<Status> proposalOf(PairState pair) {
     List<Proposal> all = proposalsFor(pair);
-    if (all.isEmpty() || all.getLast().affirm().isPresent()) {
+    if (all.isEmpty() || all.getLast().isSuperseded() || all.getLast().affirm().isPresent()) {
       return Optional.empty();
     }
     Proposal latest = all.getLast();
@@ -167,7 +158,7 @@ final class Arrangements {
       return Optional.of(new Status(latest, ArrangementState.DECLINED));
     }
     if (Micros.fromInstant(context.view().instant()) > latest.lapseTimeUs()
-        || log().endingOf(latest).isPresent()) {
+        || latest.ending() != null) {
       return Optional.of(new Status(latest, ArrangementState.LAPSED));
     }
     return verify(pair, latest, ArrangementState.PROPOSED, ArrangementState.UNFIT)
@@ -227,9 +218,7 @@ final class Arrangements {
         .flatMap(flight -> conflictTracker.pairStatesOf(flight.entity()).stream())
         .filter(other -> !other.pair().equals(pair.pair()))
         .anyMatch(other ->
-            proposalsFor(other).reversed().stream()
-                    .filter(each -> each.affirm().isPresent())
-                    .findFirst()
+            latestAgreed(other)
                     .filter(each ->
                         affirmIndexOf(each) < affirmIndex
                             && each.arrangement().contradicts(arrangement, marginFeet))

@@ -13,11 +13,9 @@ import hotline.api.view.casefile.CaseViews;
 import hotline.api.view.traffic.AlertHeights;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.TrafficViews;
-import hotline.line.arrangement.ArrangementLog;
 import hotline.line.body.EventTime;
 import hotline.line.body.IncidentBody;
-import hotline.line.message.LineMessage;
-import hotline.line.message.MessageMeaning;
+import hotline.line.message.Arrangement;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.message.StatementText;
@@ -246,18 +244,19 @@ final class IncidentDrafts {
   /** Returns the latest agreed proposals for a place and time, however long ago they were made. */
   private Stream<String> arrangementsAt(Position place, Instant event) {
     long eventUs = Micros.fromInstant(event);
-    return context.read(state -> List.copyOf(state.messages().retainedMessages())).stream()
-        .filter(each ->
-            each.mode() == context.config().mode()
-                && MessageMeaning.aboutArrangement(each.body()).orElse(null)
-                    instanceof MessageMeaning.ArrangementProposal(var arrangement, String party)
-                && new ArrangementLog.Proposal(each, arrangement, party).affirm().isPresent()
-                && arrangement.region().period().startUs() <= eventUs
-                && eventUs <= arrangement.region().period().endUs()
-                && arrangement.region().place().contains(place))
-        .sorted(Comparator.comparingLong(LineMessage::index).reversed())
+    return context
+        .read(state -> state.messages().arrangements().agreedProposals())
+        .reversed()
+        .stream()
+        .filter(each -> {
+          Arrangement.Region region = each.arrangement().region();
+          return each.message().mode() == context.config().mode()
+              && region.period().startUs() <= eventUs
+              && eventUs <= region.period().endUs()
+              && region.place().contains(place);
+        })
         .limit(ARRANGEMENTS_MAX)
-        .map(each -> each.id().toString());
+        .map(each -> each.message().id().toString());
   }
 
   private static String describe(TrafficViews.Alert alert, Instant raised) {
