@@ -118,6 +118,9 @@ public final class AirspaceItem {
   /** Whether the file states that the item has no end time, as in a permanent NOTAM. */
   public boolean isOpenEnded;
 
+  /** Whether the end is an estimate, so that the item lasts until it is cancelled or replaced. */
+  public boolean isEndEstimated;
+
   /** The lowest altitude of the item's KML lines, in metres, or null if they have none. */
   public @Nullable Long lowestFlownAltitudeM;
 

@@ -269,7 +269,8 @@ final class NotamParser {
     item.putProperty("B)", toIsoTime(fields.getOrDefault("B", "").replace("WIE", "now")));
     item.putProperty("C)", toIsoTime(end.replaceFirst("EST|PERM|UFN", "")));
     item.isOpenEnded = end.matches("PERM|UFN");
-    if (end.matches(".*(EST|PERM|UFN)")) {
+    item.isEndEstimated = end.endsWith("EST");
+    if (item.isOpenEnded || item.isEndEstimated) {
       item.notes.add(Sentence.of("import.note.open-end", AirspaceItem.truncate(end)));
     }
     String text = fields.getOrDefault("E", "");

@@ -47,6 +47,9 @@ final class WarningTitles {
       case ALERTS_NOT_STORED -> Sentence.of("todo.warning.alerts-not-saved");
       case TRAFFIC_NOT_RECORDED -> Sentence.of("todo.warning.traffic-history");
       case DATABASE_DAMAGED -> Sentence.of("todo.warning.database-damaged");
+      case FILE_DAMAGED ->
+          Sentence.of(
+              "todo.warning.file-damaged", new TitleNames.Code(warning.id().subject() + ".json"));
       case DISK_LOW -> Sentence.of("todo.warning.disk-low");
       case DISK_FULL -> Sentence.of("todo.warning.disk-full");
       case SSO_UNAVAILABLE -> Sentence.of("todo.warning.sso-unavailable");
@@ -58,6 +61,9 @@ final class WarningTitles {
       case TERRAIN_UNUSABLE -> Sentence.of("todo.warning.terrain");
       case STRIPS_LOST -> Sentence.of("todo.warning.strips-lost");
       case VOLUMES_LOST -> Sentence.of("todo.warning.volumes-lost");
+      case POINTS_UNREADABLE -> Sentence.of("todo.warning.points-unreadable");
+      case AREAS_NOT_RENEWED -> Sentence.of("todo.warning.areas-not-renewed");
+      case AREAS_WITHOUT_END -> Sentence.of("todo.warning.areas-without-end");
       case PAGE_CERTIFICATE -> Sentence.of("todo.warning.page-certificate");
       case RULES_UNKNOWN -> Sentence.of("todo.warning.rules-unknown");
       case SILENT_POST -> Sentence.of("todo.warning.silent-post");

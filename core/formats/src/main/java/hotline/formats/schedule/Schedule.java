@@ -36,15 +36,22 @@ public final class Schedule {
    */
   record Rule(Predicate<LocalDate> days, TimeOfDay start, TimeOfDay end) {}
 
+  private final String text;
   private final List<Rule> rules;
 
-  Schedule(List<Rule> rules) {
+  Schedule(String text, List<Rule> rules) {
+    this.text = text;
     this.rules = List.copyOf(rules);
   }
 
   /** Parses field D) of a NOTAM. Returns empty if any part of the text is not understood. */
   public static Optional<Schedule> parse(String text) {
     return ScheduleParser.parse(text);
+  }
+
+  /** Returns the text from which this schedule was parsed. */
+  public String text() {
+    return text;
   }
 
   /**

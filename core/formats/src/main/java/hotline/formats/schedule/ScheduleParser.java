@@ -123,7 +123,7 @@ final class ScheduleParser {
                 parseTimeOfDay(hours.group(2).replace("2359", "2400"))));
       }
     }
-    return rules.isEmpty() ? Optional.empty() : Optional.of(new Schedule(rules));
+    return rules.isEmpty() ? Optional.empty() : Optional.of(new Schedule(original, rules));
   }
 
   private static String normalise(String original) {

@@ -1,6 +1,5 @@
 package hotline.line.message;
 
-import hotline.line.base.EntityId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Circle;
@@ -8,12 +7,12 @@ import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
+import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.body.Word;
-import hotline.line.fixture.AirspaceSamples;
 import hotline.line.message.Arrangement.EndReason;
 import hotline.line.message.ArrangementLog.OwnedFlight;
 import hotline.line.message.ArrangementLog.Proposal;
@@ -102,8 +101,8 @@ class ArrangementLogTest {
 
   private static NoticeRef flight(String party, int pair) {
     byte[] id = new byte[EntityId.LENGTH_BYTES];
-new Random(2L * pair + PARTIES.indexOf(party)).nextBytes(id);
-return new NoticeRef(new EntityId(id), 1);
+    new Random(2L * pair + PARTIES.indexOf(party)).nextBytes(id);
+    return new NoticeRef(new EntityId(id), 1);
   }
 
   private static String other(String party) {

@@ -49,10 +49,13 @@ public final class EnteredFlightStore {
     draft.volumes().forEach(volume -> reviewedAreas.add(areaHashOf(volume)));
   }
 
-  /** Returns whether a request contains an area of a recently reviewed reservation. */
+  /**
+   * Returns whether a request continues, or contains an area of a recently reviewed reservation.
+   */
   public boolean isReservation(NoticeRequest.Declare request) {
-    return request.volumes().stream()
-        .anyMatch(volume -> reviewedAreas.contains(areaHashOf(volume)));
+    return request.continues()
+        || request.volumes().stream()
+            .anyMatch(volume -> reviewedAreas.contains(areaHashOf(volume)));
   }
 
   private static int areaHashOf(NoticeRequest.Volume volume) {
@@ -103,7 +106,8 @@ public final class EnteredFlightStore {
 
   /**
    * Returns the request with which an officer last entered a flight, up to the given version. Moves
-   * since then are not reflected. The result is empty if the request is missing or unreadable.
+   * since then are not reflected, and the continuation is omitted, so that a copy of a period is a
+   * single flight. The result is empty if the request is missing or unreadable.
    */
   public Optional<NoticeRequest.Declare> findRequest(NoticeRef notice) throws IOException {
     return findEntry(notice).map(Entry::request);
@@ -140,7 +144,10 @@ public final class EnteredFlightStore {
               new NoticeRef(notice.entity(), row.getKey()),
               JsonMapper.shared()
                   .readValue(row.getValue(), NoticeRequest.Declare.class)
-                  .withoutBlocks(),
+                  .withoutBlocks()
+                  .toBuilder()
+                  .continuation(null)
+                  .build(),
               JsonMapper.shared().readTree(row.getValue()).path("added").asInt(0)));
     } catch (JacksonException unreadable) {
       return Optional.empty();

@@ -81,6 +81,14 @@ public enum FlightData {
           (store, flight) -> store.enteredFlights().exportSource(flight),
           (store, flight, value) -> store.enteredFlights().restoreSource(flight.entity(), value))),
 
+  /** The imported area of which the flight is a period. Its request contains the outline. */
+  AREA_PERIOD(
+      AreaPeriodStore.SCHEMA_SQL,
+      Lifetime.AS_ROUTE,
+      Transfer.copied(
+          (store, flight) -> store.areaPeriods().export(flight.entity()),
+          (store, flight, value) -> store.areaPeriods().restore(flight, value))),
+
   /** How far the flight has been moved, which follows from the requests of its versions. */
   MOVES(
       List.of(),

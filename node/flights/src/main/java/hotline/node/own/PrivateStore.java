@@ -128,6 +128,10 @@ public final class PrivateStore implements Closeable {
     return enteredFlights;
   }
 
+  public AreaPeriodStore areaPeriods() {
+    return new AreaPeriodStore(database, enteredFlights);
+  }
+
   /** Returns the store of the plan that is being applied. */
   public AppliedPlanStore appliedPlans() {
     return new AppliedPlanStore(database);

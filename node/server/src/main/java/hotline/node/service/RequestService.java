@@ -35,6 +35,7 @@ import hotline.api.request.WatchRequest;
 import hotline.api.view.EntryVerdict;
 import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
+import hotline.node.clock.SettledClock;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.OpenUrgentMessages;
 import hotline.node.message.StatementText;
@@ -48,6 +49,7 @@ import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.guidance.GuidanceService;
 import hotline.node.service.health.HealthService;
+import hotline.node.service.imports.AreaRenewals;
 import hotline.node.service.imports.ImportMeetings;
 import hotline.node.service.imports.ImportService;
 import hotline.node.service.imports.SpreadsheetFlights;
@@ -150,6 +152,7 @@ public final class RequestService implements Closeable {
   final FlightAttentionService flightAttention;
   final ImportService imports;
   final PointService points;
+  private final AreaRenewals areaRenewals;
   final KeyService keys;
   final PhraseReviews phraseReviews;
   final CaseworkService casework;
@@ -173,6 +176,7 @@ public final class RequestService implements Closeable {
       EvidenceTransfers evidenceTransfers,
       OfflineTransferService offlineTransfer,
       UnrecordedStatementService unrecordedStatements,
+      SettledClock settledClock,
       SecureRandom random) {
     this.context = context;
     pastStates = new PastStates(context.record());
@@ -334,6 +338,7 @@ public final class RequestService implements Closeable {
             new ImportMeetings(context, planning, collector),
             store.enteredFlights());
     points = new PointService(context, context.pointStore(), imports);
+    areaRenewals = new AreaRenewals(context, settledClock, store, planning, services.notices);
     casework =
         new CaseworkService(
             context,
@@ -379,6 +384,10 @@ public final class RequestService implements Closeable {
       alertLoop.start();
       localShifts.start();
     }
+  }
+
+  public void startRenewingAreas() {
+    areaRenewals.start();
   }
 
   /** Admits no further request, and waits a limited time for those that are running. */
@@ -473,7 +482,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.RestorePrivateState state -> privateStates.restore(state);
-      case NoticeRequest.ChangeState change -> services.notices.changeState(change);
+      case NoticeRequest.ChangeState change -> areaRenewals.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
@@ -526,5 +535,6 @@ public final class RequestService implements Closeable {
     planner.close();
     takeOffs.close();
     postMonitor.close();
+    areaRenewals.close();
   }
 }

@@ -225,7 +225,7 @@ final class NodeWiring implements Closeable {
               new KeepOutService(
                   this::currentKeepOutServices, peerClocks, data, environment.threads()),
               new ReloadableTerrain(config.terrain()),
-              new PointStore(data));
+              new PointStore(data, warnings));
       recordOpenLoop =
           environment
               .threads()

@@ -201,6 +201,7 @@ final class ServiceWiring implements Closeable {
                   evidenceTransfers,
                   offlineTransferService,
                   new UnrecordedStatementService(directExchange),
+                  baseWiring.settledClock(),
                   environment.random()));
       context.record().addRecordedListener(this::onEntryRecorded);
     } catch (IOException | RuntimeException | LinkageError e) {
@@ -330,6 +331,7 @@ final class ServiceWiring implements Closeable {
     context.host().ifPresent(hosting -> hosting.startPeerSync(context.sender()::wake));
     writePublicVerificationFiles();
     storeUpkeep.start();
+    requestService.startRenewingAreas();
   }
 
   /** Starts what the current feeds require, at the start and whenever their settings change. */

@@ -51,15 +51,19 @@ public record ListedPlace(
   /** Returns a point, or throws {@link BadInput} if a route could not contain its name. */
   public static ListedPlace point(String name, Position position, PointSource source, Instant now) {
     String plain = name.replaceAll("[\\s\\h]+", " ").strip();
-    if (!NAME.matcher(plain).matches()
-        || !SortieText.placesIn(plain).equals(List.of(plain))
-        || TypedPosition.read(plain).asOptional().isPresent()) {
+    if (!canNamePoint(plain)) {
       throw new BadInput("points.name", quote(plain));
     }
     if (position.equals(new Position(0, 0))) {
       throw new BadInput("points.zero");
     }
     return new ListedPlace(plain, false, List.of(position), source, now);
+  }
+
+  static boolean canNamePoint(String name) {
+    return NAME.matcher(name).matches()
+        && SortieText.placesIn(name).equals(List.of(name))
+        && TypedPosition.read(name).asOptional().isEmpty();
   }
 
   /**

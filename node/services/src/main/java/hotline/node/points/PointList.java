@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
 public final class PointList {
   public static final PointList EMPTY = new PointList(new TreeMap<>());
 
+  /** Stands for a list that cannot be read, and that may therefore contain any name. */
+  static final PointList UNKNOWN = new PointList(new TreeMap<>());
+
   private static final int STRETCHES_MAX = 5_000;
   private static final int NAMESAKES_MAX = 50;
   private static final Pattern ACCENT = Pattern.compile("\\p{M}");
@@ -50,8 +53,16 @@ public final class PointList {
     return placesByName.isEmpty() ? List.of() : placesByName.getOrDefault(fold(name), List.of());
   }
 
-  /** Returns the positions of the points that have a name. */
+  /**
+   * Returns the positions of the points that have a name.
+   *
+   * @throws BadInput if the list is unknown and could have the name, which must then not be taken
+   *     for a town or any other place
+   */
   public List<Position> positionsOf(String name) {
+    if (equals(UNKNOWN) && ListedPlace.canNamePoint(name.replaceAll("[\\s\\h]+", " ").strip())) {
+      throw new BadInput("points.name-unconfirmed", name);
+    }
     return named(name).stream()
         .filter(each -> !each.isStretch())
         .map(each -> each.positions().getFirst())

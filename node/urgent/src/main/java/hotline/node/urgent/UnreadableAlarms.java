@@ -101,6 +101,9 @@ final class UnreadableAlarms {
       }
     } catch (IOException e) {
       LOG.atError().setCause(e).log("the list of unreadable urgent messages cannot be read");
+      warnings.raise(
+          WarningKind.FILE_DAMAGED.about(String.valueOf(path.getFileName()).replace(".json", "")),
+          Sentence.of("warning.file-damaged.stops"));
     }
   }
 

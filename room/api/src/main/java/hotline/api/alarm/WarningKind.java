@@ -94,6 +94,7 @@ public enum WarningKind implements WarningId {
   ALERTS_NOT_STORED("alerts-not-kept", NONE, ALERTS_AT_RISK, CAUSE_GONE),
   TRAFFIC_NOT_RECORDED("traffic-history", NONE, MAINTENANCE, CAUSE_GONE),
   DATABASE_DAMAGED("database-damaged", NONE, MAINTENANCE, CAUSE_GONE),
+  FILE_DAMAGED("damaged-*", Subject.CODE, URGENT_MAINTENANCE, RESTART),
   DISK_LOW("disk-low", NONE, CHECK_AT_RISK, CAUSE_GONE),
   DISK_FULL("disk-full", NONE, CHECK_LOST, CAUSE_GONE),
   SSO_UNAVAILABLE("sso-unavailable", NONE, MAINTENANCE, CAUSE_GONE),
@@ -105,6 +106,7 @@ public enum WarningKind implements WarningId {
   TERRAIN_UNUSABLE("terrain-unusable", NONE, URGENT_MAINTENANCE, CAUSE_GONE),
   STRIPS_LOST("strips-lost", NONE, ACTION, TIMEOUT),
   VOLUMES_LOST("volumes-lost", NONE, ACTION, CAUSE_GONE),
+  POINTS_UNREADABLE("points-unreadable", NONE, URGENT_MAINTENANCE, CAUSE_GONE),
   PAGE_CERTIFICATE("page-certificate", NONE, MAINTENANCE, CAUSE_GONE),
   RULES_UNKNOWN("rules-unknown", NONE, CHECK_LOST, RESTART, CheckName.RECORD),
 
@@ -170,6 +172,8 @@ public enum WarningKind implements WarningId {
   NOTICE_WITHDRAWN("notice-taken-back", NONE, ACTION, ACKNOWLEDGEMENT),
   UNDECLARED_FILE_UNREADABLE("undeclared-file", NONE, CHECK_AT_RISK, RESTART),
   NOTICES_OUTSIDE("notices-outside", NONE, INFORMATION, CAUSE_GONE),
+  AREAS_NOT_RENEWED("areas-not-renewed", NONE, ACTION, CAUSE_GONE),
+  AREAS_WITHOUT_END("areas-without-end", NONE, ACTION, CAUSE_GONE),
   CONFLICTS_INCOMPLETE("conflicts-incomplete", NONE, CHECK_DELAYED, CAUSE_GONE),
   NOTICES_NOT_COMPARED("notices-not-compared", NONE, CHECK_LOST, CAUSE_GONE),
 

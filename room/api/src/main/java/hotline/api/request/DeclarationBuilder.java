@@ -1,5 +1,6 @@
 package hotline.api.request;
 
+import hotline.api.request.NoticeRequest.Continuation;
 import hotline.api.request.NoticeRequest.Declare;
 import hotline.api.request.NoticeRequest.Route;
 import hotline.api.request.NoticeRequest.Volume;
@@ -24,6 +25,7 @@ public final class DeclarationBuilder {
   private @Nullable List<String> members;
   private @Nullable Boolean broad;
   private @Nullable List<Volume> privateVolumes;
+  private @Nullable Continuation continuation;
 
   DeclarationBuilder(String category) {
     this.category = category;
@@ -42,6 +44,7 @@ public final class DeclarationBuilder {
     members = original.members();
     broad = original.broad();
     privateVolumes = original.privateVolumes();
+    continuation = original.continuation();
   }
 
   public DeclarationBuilder entity(@Nullable String entity) {
@@ -104,6 +107,11 @@ public final class DeclarationBuilder {
     return this;
   }
 
+  public DeclarationBuilder continuation(@Nullable Continuation continuation) {
+    this.continuation = continuation;
+    return this;
+  }
+
   public Declare build() {
     return new Declare(
         entity,
@@ -117,6 +125,7 @@ public final class DeclarationBuilder {
         route,
         members,
         broad,
-        privateVolumes);
+        privateVolumes,
+        continuation);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.NoticeStatus;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,8 @@ public sealed interface NoticeRequest extends Request {
    *     it is null, an amended flight stays as it is, and a new one follows the party's setting.
    * @param privateVolumes the route of a broad flight that is copied from another line, in which
    *     case {@code volumes} are its blocks; otherwise null
+   * @param continuation how the area of which this flight is a period continues; null declares a
+   *     single flight, and leaves an amended one as it is
    */
   @Operation(path = "/notices", summary = "Declare or amend a notice", right = Right.SPEAK)
   record Declare(
@@ -46,7 +49,8 @@ public sealed interface NoticeRequest extends Request {
       @Nullable Route route,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean broad,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Volume> privateVolumes)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Volume> privateVolumes,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Continuation continuation)
       implements NoticeRequest {
     /**
      * Replaces a null list of volumes with an empty list, so that a request with a route can omit
@@ -75,12 +79,36 @@ public sealed interface NoticeRequest extends Request {
       return toBuilder().broad(true).privateVolumes(flown).build();
     }
 
+    /**
+     * Returns whether this flight is a period of an area whose further periods the node declares.
+     */
+    public boolean continues() {
+      return continuation != null && continuation.until() != null && route == null;
+    }
+
     /** Returns the request as an officer would have entered it, which is without blocks. */
     public Declare withoutBlocks() {
       return privateVolumes == null
           ? this
           : toBuilder().volumes(privateVolumes).privateVolumes(null).build();
     }
+  }
+
+  /**
+   * How an imported area continues. The node declares its further periods, with the same volumes at
+   * other times.
+   *
+   * @param until the end of the area, or null if no further period follows
+   * @param estimated whether that end is an estimate, so that the area continues until it is ended
+   * @param schedule the active hours, in the notation of item D) of a NOTAM; null for the whole
+   *     time
+   * @param corners the corners of the area's bounding box, at which sunrise and sunset are computed
+   */
+  record Continuation(
+      @Nullable Instant until, boolean estimated, @Nullable String schedule, List<String> corners) {
+
+    /** Says that no further period follows. */
+    public static final Continuation NONE = new Continuation(null, false, null, List.of());
   }
 
   /**

@@ -25,6 +25,7 @@ class DeclarationBuilderTest {
       case "List" -> List.of(member.getName());
       case "Integer" -> 2;
       case "Boolean" -> true;
+      case "Continuation" -> NoticeRequest.Continuation.NONE;
       case "Route" ->
           new NoticeRequest.Route(List.of("A to B"), "FL100", null, null, "12:00", null, "250 kt");
       default -> throw new AssertionError("add a sample for " + member);

@@ -289,7 +289,9 @@ public final class ItemCard {
       }
       case SILENT_POST -> Template.of("watch/silentPost", page, "warning", warning);
       case NO_PAGE_LISTENS, HANDOVER_PENDING -> link(page, text, "/watch");
-      case VOLUMES_LOST -> link(page, text, "/flights");
+      case VOLUMES_LOST, AREAS_NOT_RENEWED -> link(page, text, "/flights");
+      case AREAS_WITHOUT_END -> link(page, text, "/notices/import");
+      case POINTS_UNREADABLE -> link(page, text, "/points");
       case FEED_FAULT, AIRCRAFT_DROPPED, CONFORMANCE_CROWDED, CONFORMANCE_FAILING, STRIPS_LOST ->
           link(page, text, "/traffic");
       case NOTICES_OUTSIDE -> {

@@ -189,6 +189,7 @@ public final class PlanningService {
       List<String> members = flight.members();
       AircraftIdentifierStore identifiers = store.aircraftIdentifiers();
       store.enteredFlights().saveSource(ref, request);
+      store.areaPeriods().save(ref, request, flight.airspace().flown());
       if (members != null && amended == null) {
         identifiers.putMembers(ref.entity(), members);
       }

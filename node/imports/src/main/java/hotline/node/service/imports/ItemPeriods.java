@@ -4,7 +4,9 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDuration;
+import hotline.airspace.typed.TypedPosition;
 import hotline.api.query.ImportApi;
+import hotline.api.request.NoticeRequest.Continuation;
 import hotline.formats.AirspaceItem;
 import hotline.formats.schedule.Schedule;
 import hotline.node.base.Micros;
@@ -19,15 +21,20 @@ import org.jspecify.annotations.Nullable;
  * that is longer than the terms allow is split into consecutive ones.
  *
  * @param periods empty if the item is reviewed as a whole, with the times that it states
+ * @param continuation how the item continues after these periods, or null if it does not
  */
-record ItemPeriods(List<TimeInterval> periods, List<Sentence> warnings, List<Sentence> notes) {
+record ItemPeriods(
+    List<TimeInterval> periods,
+    List<Sentence> warnings,
+    List<Sentence> notes,
+    @Nullable Continuation continuation) {
   private static final long HOUR_US = 3_600_000_000L;
   private static final long DAY_US = 24 * HOUR_US;
-  private static final long DEFAULT_HORIZON_US = 7 * DAY_US;
+  static final long DEFAULT_HORIZON_US = 7 * DAY_US;
   private static final long HORIZON_MAX_US = 31 * DAY_US;
-  private static final long SEARCH_MAX_US = 370 * DAY_US;
+  static final long SEARCH_MAX_US = 370 * DAY_US;
   private static final int PERIODS_MAX = 200;
-  private static final ItemPeriods WHOLE = new ItemPeriods(List.of(), List.of(), List.of());
+  private static final ItemPeriods WHOLE = new ItemPeriods(List.of(), List.of(), List.of(), null);
 
   /** Parses the setting {@code horizon}, or throws {@link BadInput}. */
   static long parseHorizonUs(String text) {
@@ -50,7 +57,12 @@ record ItemPeriods(List<TimeInterval> periods, List<Sentence> warnings, List<Sen
     }
     Schedule schedule = context.mapping().setting("start").isEmpty() ? item.schedule : null;
     String horizon = context.mapping().setting(ImportApi.HORIZON_SETTING_NAME);
-    List<Position> extremes = schedule == null ? List.of() : item.extremePoints();
+    // The node computes later periods from these texts, so it must find the same sunrises.
+    List<String> corners =
+        schedule == null
+            ? List.of()
+            : item.extremePoints().stream().map(TypedPosition::write).toList();
+    List<Position> extremes = corners.stream().map(TypedPosition::position).toList();
     long fromUs = Math.max(nowUs, validity.startUs());
     long searchEndUs = Math.min(validity.endUs(), fromUs + SEARCH_MAX_US);
     List<TimeInterval> first = List.of();
@@ -78,8 +90,15 @@ record ItemPeriods(List<TimeInterval> periods, List<Sentence> warnings, List<Sen
       warnings.add(Sentence.of("import.beyond-horizon"));
       limitUs = firstUs + 1;
     }
+    boolean isEstimated = item.isEndEstimated && mapping.setting("end").isEmpty();
+    var continuation =
+        new Continuation(
+            Micros.toInstant(validity.endUs()),
+            isEstimated,
+            schedule == null ? null : schedule.text(),
+            corners);
     if (item.schedule == null && validity.endUs() - validity.startUs() <= longestUs) {
-      return new ItemPeriods(List.of(), warnings, List.of());
+      return new ItemPeriods(List.of(), warnings, List.of(), isEstimated ? continuation : null);
     }
     List<TimeInterval> pieces = new ArrayList<>();
     for (TimeInterval period :
@@ -103,10 +122,11 @@ record ItemPeriods(List<TimeInterval> periods, List<Sentence> warnings, List<Sen
         continues
             ? List.of(
                 Sentence.of("import.note.continues", Micros.toInstant(pieces.getLast().endUs())))
-            : List.of());
+            : List.of(),
+        continues || isEstimated ? continuation : null);
   }
 
-  private static List<TimeInterval> activePeriods(
+  static List<TimeInterval> activePeriods(
       @Nullable Schedule schedule,
       List<Position> extremes,
       TimeInterval validity,

@@ -86,6 +86,7 @@ final class ItemReview {
   private int supersededIndex;
 
   private boolean endsSupersededFlight;
+  private NoticeRequest.@Nullable Continuation continuation;
 
   ItemReview(Context context, AirspaceItem item) {
     this.context = context;
@@ -114,6 +115,7 @@ final class ItemReview {
       ItemReview review = new ItemReview(context, item);
       review.period = i < expansion.periods().size() ? expansion.periods().get(i) : null;
       review.supersededIndex = i;
+      review.continuation = expansion.continuation();
       review.endsSupersededFlight |= i >= ownCount;
       review.warnings.addAll(expansion.warnings());
       review.notes.addAll(i == ownCount - 1 ? expansion.notes() : List.of());
@@ -172,6 +174,7 @@ final class ItemReview {
               .label(label.isEmpty() ? null : label)
               .volumes(List.copyOf(volumes))
               .broad(chooseBroad(replacesBroadFlight(label), context.mapping().isBroad()))
+              .continuation(continuation)
               .build();
     } else if (errors.isEmpty() && supersededNotice != null && endsSupersededFlight) {
       end =
@@ -186,6 +189,8 @@ final class ItemReview {
               .release(supersededNotice.release())
               .version(supersededNotice.version())
               .broad(chooseBroad(supersededNotice.broad() != null, null))
+              .continuation(
+                  Objects.requireNonNullElse(continuation, NoticeRequest.Continuation.NONE))
               .build();
     }
     String key =

@@ -112,7 +112,7 @@ public final class SpreadsheetFlights {
   private static Optional<Sentence> originOf(String place, PointList points, InputReader input) {
     String name = place.replaceFirst("(?iu)^.* (?:around|from|of) ", "");
     return Stream.of(place, name)
-        .filter(each -> !points.positionsOf(each).isEmpty())
+        .filter(each -> !points.named(each).isEmpty())
         .flatMap(each ->
             Typed.of(() -> input.position(each)).asOptional().stream()
                 .flatMap(position -> points.findPoint(each, position).stream()))

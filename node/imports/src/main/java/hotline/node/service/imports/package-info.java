@@ -1,7 +1,8 @@
 /**
- * Parses untrusted airspace files into notice requests for a user to review. This package declares
- * nothing and follows no links. It never drops an item silently, and never makes a volume smaller
- * than the file specifies.
+ * Parses untrusted airspace files into notice requests for a user to review. It follows no links,
+ * and by itself declares only the further periods of an area that a user has declared ({@code
+ * AreaRenewals}). It never drops an item silently, and never makes a volume smaller than the file
+ * specifies.
  *
  * <p>Libraries are used only for syntax (Jackson for JSON, the JDK for XML and ZIP) and for
  * geometry (JTS). JavaAPIforKml binds a whole document, and the readers of JTS return geometries

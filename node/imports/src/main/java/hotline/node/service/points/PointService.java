@@ -25,12 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers the queries and executes the requests of the party's list. It is thread-safe. */
 public final class PointService implements PointApi {
-  private static final Logger LOG = LoggerFactory.getLogger(PointService.class);
 
   /** The heap that one byte of a file takes while the file is parsed. */
   private static final long HEAP_BYTES_PER_FILE_BYTE = 8;
@@ -46,8 +43,8 @@ public final class PointService implements PointApi {
     this.imports = imports;
     try {
       var _ = store.load();
-    } catch (RefusedException e) {
-      LOG.warn("{}", e.reply().sentence());
+    } catch (RefusedException _) {
+      // The store has raised a warning, and reads the file again when the list is next opened.
     }
   }
 

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses a party's own points on real nodes. Each test has its own names. */
 @GateTest
@@ -280,6 +282,47 @@ class OwnPointsTest {
       assertThat(own.south().submit(new PointRequest.Remove("P1")).sentence().key())
           .isEqualTo("points.unreadable");
       assertThat(stored).hasContent("{}");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void damagedListSoundsAndNoNameBecomesATown(boolean isStillJson, @TempDir Path folder)
+      throws IOException {
+    try (var own = new TwoNodes(folder).start().agreeOnTerms()) {
+      assertSucceeded(own.south().submit(new PointRequest.Save("BERN", "47.3N 7.2E")));
+      own.stop(SOUTH);
+      Path file = own.dataFolder(SOUTH).resolve("points.json");
+      String intact = Files.readString(file);
+      Files.writeString(
+          file, isStillJson ? intact.replace("BERN", "BERO") : intact.substring(0, 50));
+      var _ = own.start(SOUTH);
+
+      assertThat(own.south().todo().todoItems())
+          .anyMatch(each -> each.sounding() && each.title().toString().contains("points"));
+      assertThat(
+              own.south()
+                  .submit(own.circleNotice("BERN", "5 NM", 10_000, 60))
+                  .sentence()
+                  .toString())
+          .contains("may be one of our points");
+      assertSucceeded(own.south().submit(own.circleNotice("Bern, CH", "5 NM", 10_000, 60)));
+      assertSucceeded(own.south().submit(own.circleNotice("47.3N 7.2E", "5 NM", 20_000, 60)));
+
+      Files.writeString(file, intact);
+      assertThat(own.south().points().listedPoints("", 0, 10).count()).isOne();
+      assertThat(own.south().line().troubles()).noneMatch(each -> each.code().contains("points"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"unreadable", "other-mode", "posts", "positions"})
+  void otherDamagedFileThatChangesAnAnswerSounds(String name, @TempDir Path folder)
+      throws IOException {
+    try (var own = new TwoNodes(folder)) {
+      Files.writeString(own.dataFolder(NORTH).resolve(name + ".json"), "{");
+      assertThat(own.start().north().line().troubles())
+          .anyMatch(each -> each.alarm() && each.code().equals("damaged-" + name));
     }
   }
 

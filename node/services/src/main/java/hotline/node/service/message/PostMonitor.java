@@ -109,6 +109,8 @@ public final class PostMonitor implements Closeable {
       LOG.atWarn()
           .setCause(e)
           .log("cannot read posts.json; each post will be monitored once its page is open");
+      warnings.raise(
+          WarningKind.FILE_DAMAGED.about("posts"), Sentence.of("warning.file-damaged.posts"));
     }
   }
 

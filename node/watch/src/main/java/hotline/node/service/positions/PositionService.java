@@ -80,7 +80,9 @@ public final class PositionService implements PositionApi, Closeable {
     this.context = context;
     switches =
         new SharingSwitches(
-            context.node().config().data(), context.node().config().peers().keySet());
+            context.node().config().data(),
+            context.node().config().peers().keySet(),
+            context.node().warnings());
     history = new PositionHistory(context.node(), opener);
     receiver = new PositionReceiver(context, switches, this::onAccepted);
     monitor = new ReportMonitor(context, switches, receiver);

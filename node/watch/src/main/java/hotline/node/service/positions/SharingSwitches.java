@@ -1,7 +1,10 @@
 package hotline.node.service.positions;
 
+import hotline.api.alarm.WarningKind;
 import hotline.api.request.PositionRequest;
+import hotline.node.base.Warnings;
 import hotline.node.keys.OwnerOnlyJsonFile;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -27,20 +30,24 @@ final class SharingSwitches {
   private final OwnerOnlyJsonFile<Stored> file;
   private volatile Stored stored;
 
-  SharingSwitches(Path data, Set<String> parties) {
+  SharingSwitches(Path data, Set<String> parties, Warnings warnings) {
     file =
         new OwnerOnlyJsonFile<>(
             data.resolve("positions.json"),
             Stored.class,
             "It is replaced when a switch is next changed.");
-    stored = read(file, parties);
+    stored = read(file, parties, warnings);
   }
 
-  private static Stored read(OwnerOnlyJsonFile<Stored> file, Set<String> parties) {
+  private static Stored read(
+      OwnerOnlyJsonFile<Stored> file, Set<String> parties, Warnings warnings) {
     try {
       return file.read().orElse(new Stored(Set.of(), Set.of()));
     } catch (IOException e) {
       LOG.atError().setCause(e).log("no positions are sent until a supervisor resumes the sending");
+      warnings.raise(
+          WarningKind.FILE_DAMAGED.about("positions"),
+          Sentence.of("warning.file-damaged.positions"));
       return new Stored(parties, Set.of());
     }
   }
