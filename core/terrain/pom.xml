@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hotline-terrain</artifactId>
-  <description>The EGM96 geoid, and ground elevations from DTED files.</description>
+  <description>The EGM96 geoid, ground elevations from DTED files, and an estimate of the highest ground.</description>
 
   <dependencies>
     <dependency><groupId>hotline</groupId><artifactId>hotline-text</artifactId></dependency>

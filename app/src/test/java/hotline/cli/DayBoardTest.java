@@ -249,7 +249,9 @@ class DayBoardTest {
     String remaining = conflictWith(deep, conflicts).messageId();
 
     assertThat(outlook(own, 0).proposals())
-        .containsExactly(new Prospect(new SuggestedMove(1_000, 0), 1, true));
+        .containsExactly(
+            new Prospect(new SuggestedMove(1_000, 0), 1, true),
+            new Prospect(new SuggestedMove(-3_000, 0), 1, true));
     assertThat(select(own, 2_000, 0))
         .contains("</b> 1 conflict.", "name=\"partial\"", "name=\"answers\" value=\"" + ended);
     assertThat(north.submit(new NoticeRequest.Reschedule(own.entity(), 2_000L, 0L, null, 1)).code())

@@ -8,6 +8,7 @@ import hotline.flight.Sortie.Piece;
 import hotline.line.commitment.ExactVolume;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /**
  * Computes when a sortie climbs and descends, and widens its volumes there.
@@ -173,6 +174,20 @@ final class LevelChanges {
         .filter(piece -> legs.get(piece.leg()).isStay() || openDuring(piece, windows).isEmpty())
         .map(Piece::level)
         .toList();
+  }
+
+  /**
+   * Returns how far below the level of a piece the aircraft may be, while it changes between two
+   * levels in the air.
+   */
+  ToLongFunction<Piece> dipsFeet() {
+    List<Window> inTheAir = windows().stream().filter(each -> !each.reachesGround()).toList();
+    return piece -> {
+      long levelFeet = Heights.of(piece.level()).floorFeet();
+      return openDuring(piece, inTheAir).stream()
+          .mapToLong(each -> levelFeet - heightsFrom(piece.startUs(), each).floorFeet())
+          .reduce(0, Math::max);
+    };
   }
 
   private static List<Window> openDuring(Piece piece, List<Window> windows) {

@@ -17,23 +17,32 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares a route with the terrain under its airspace. It finds the level legs and stays that are
  * below known terrain, and decides which changes of level may be advised.
  *
- * <p>The climbs and descents of a sortie are not compared, because their volumes reach the ground.
- * A flight level is taken as an altitude in the standard atmosphere. Instances are immutable.
+ * <p>Where the terrain is not known, its {@linkplain EarthSurface#estimateHighestGroundMm estimate}
+ * limits how low a flight may be sent. It is never an obstruction, because most low flights are
+ * below it. Where there is no estimate either, the limit is FL180.
+ *
+ * <p>A sortie's climbs from the ground and descents to it are not compared. A flight level is taken
+ * as an altitude in the standard atmosphere. Instances are immutable.
  */
 public final class TerrainCheck {
   /** The height that an advised level leaves above the terrain, beyond all margins. */
   private static final long CLEARANCE_FEET = 1_000;
 
-  /** The lowest level to which a flight descends where the terrain is unknown. */
+  /** The lowest level to which a flight descends where the terrain has no estimate. */
   private static final long UNKNOWN_TERRAIN_FLOOR_FEET = 18_000;
+
+  /** The greatest height of sea level above the ellipsoid anywhere, rounded up. */
+  private static final long SEA_LEVEL_MAX_FEET = 300;
 
   /** How much the height of a recorded path may vary while the aircraft keeps its level. */
   private static final long LEVEL_RANGE_FEET = 200;
@@ -54,7 +63,9 @@ public final class TerrainCheck {
    * @param reference how its level was entered, or null if the flight is not a sortie
    * @param heights the heights of the aircraft, without any buffer
    * @param seaFeet the height of sea level in the datum of the volume
+   * @param dipFeet how much lower the aircraft may be on its way from or to another level
    * @param ground null if any of it is unknown
+   * @param topFeet the highest that the ground is known or estimated to be, or null if neither
    */
   private record Part(
       int leg,
@@ -62,7 +73,9 @@ public final class TerrainCheck {
       ExactVolume exact,
       Heights heights,
       long seaFeet,
-      @Nullable Ground ground) {
+      long dipFeet,
+      @Nullable Ground ground,
+      @Nullable Long topFeet) {
     boolean isPressure() {
       return heights.datum() == Datum.STANDARD_PRESSURE;
     }
@@ -73,10 +86,11 @@ public final class TerrainCheck {
     }
 
     boolean isBelowTerrain() {
-      if (ground == null || (exact.path() != null && depthFeet() > LEVEL_RANGE_FEET)) {
+      if (ground == null
+          || topFeet == null
+          || (exact.path() != null && depthFeet() > LEVEL_RANGE_FEET)) {
         return false;
       }
-      long topFeet = toFeet(ground.highestMm() + ground.marginMm());
       // Heights above the ground become a band that is at least as deep as the terrain is uneven.
       boolean mayFollowGround =
           reference != Reference.PRESSURE
@@ -91,11 +105,22 @@ public final class TerrainCheck {
     /** Returns how far the floor is above the lowest altitude that may be advised here. */
     long spareFeet(long datumMarginFeet) {
       return floorFeet()
-          - (ground == null
+          - (topFeet == null
               ? UNKNOWN_TERRAIN_FLOOR_FEET
-              : toFeet(ground.highestMm() + ground.marginMm())
-                  + (isPressure() ? datumMarginFeet : 0)
-                  + CLEARANCE_FEET);
+              : topFeet + (isPressure() ? datumMarginFeet : 0) + CLEARANCE_FEET);
+    }
+
+    boolean isClear(long datumMarginFeet) {
+      return topFeet == null
+          ? heights.floorFeet() - seaFeet >= UNKNOWN_TERRAIN_FLOOR_FEET
+          : spareFeet(datumMarginFeet) >= 0;
+    }
+
+    /** Returns whether the aircraft is below FL180, or hardly above the highest ground. */
+    boolean isLow() {
+      long altitudeFeet = heights.floorFeet() - seaFeet;
+      return altitudeFeet < UNKNOWN_TERRAIN_FLOOR_FEET
+          || (topFeet != null && altitudeFeet < topFeet + CLEARANCE_FEET);
     }
   }
 
@@ -111,7 +136,7 @@ public final class TerrainCheck {
     long climbFeet = 0;
     for (Part each : parts) {
       long spareFeet = each.spareFeet(datumMarginFeet);
-      descentFeet = each.isPressure() ? Math.clamp(spareFeet, 0, descentFeet) : 0;
+      descentFeet = each.isPressure() ? Math.clamp(spareFeet - each.dipFeet(), 0, descentFeet) : 0;
       climbFeet = each.isBelowTerrain() ? Math.max(climbFeet, -spareFeet) : climbFeet;
     }
     descentMaxFeet = descentFeet;
@@ -128,12 +153,15 @@ public final class TerrainCheck {
     List<Part> parts = new ArrayList<>();
     Sortie sortie = route.sortie();
     if (sortie == null) {
-      route.volumes().forEach(each -> parts.add(partOf(0, null, each, earth)));
+      route.volumes().forEach(each -> parts.add(partOf(0, null, each, 0, earth)));
     } else {
+      ToLongFunction<Sortie.Piece> dipsFeet = new LevelChanges(sortie).dipsFeet();
       for (Sortie.Piece piece : sortie.pieces()) {
         Sortie.Leg leg = sortie.legs().get(piece.leg());
         if (!leg.isOnGround()) {
-          parts.add(partOf(piece.leg(), leg.reference(), piece.level(), earth));
+          parts.add(
+              partOf(
+                  piece.leg(), leg.reference(), piece.level(), dipsFeet.applyAsLong(piece), earth));
         }
       }
     }
@@ -141,16 +169,42 @@ public final class TerrainCheck {
   }
 
   private static Part partOf(
-      int leg, @Nullable Reference reference, ExactVolume exact, @Nullable EarthSurface earth) {
+      int leg,
+      @Nullable Reference reference,
+      ExactVolume exact,
+      long dipFeet,
+      @Nullable EarthSurface earth) {
     Footprint footprint = exact.volume().footprint();
     Heights heights = heightsOf(exact);
     Ground ground = findGround(earth, footprint);
-    // Sea level is slow to compute, and a leg of a sortie needs it only where the ground is known.
-    long seaFeet =
-        earth == null || heights.datum().isInFeet() || (ground == null && reference != null)
-            ? 0
-            : toFeet(earth.seaLevel(footprint).highestMm());
-    return new Part(leg, reference, exact, heights, seaFeet, ground);
+    long seaFeet = 0;
+    if (earth != null && !heights.datum().isInFeet()) {
+      // Sea level is slow to compute, and a leg of a sortie needs it exactly only over known
+      // ground.
+      seaFeet =
+          ground == null && reference != null
+              ? SEA_LEVEL_MAX_FEET
+              : toFeet(earth.seaLevel(footprint).highestMm());
+    }
+    return new Part(
+        leg,
+        reference,
+        exact,
+        heights,
+        seaFeet,
+        dipFeet,
+        ground,
+        findTopFeet(earth, ground, footprint));
+  }
+
+  private static @Nullable Long findTopFeet(
+      @Nullable EarthSurface earth, @Nullable Ground ground, Footprint footprint) {
+    if (ground != null) {
+      return toFeet(ground.highestMm() + ground.marginMm());
+    }
+    OptionalLong mm =
+        earth == null ? OptionalLong.empty() : earth.estimateHighestGroundMm(footprint);
+    return mm.isPresent() ? toFeet(mm.getAsLong()) : null;
   }
 
   private static Heights heightsOf(ExactVolume exact) {
@@ -230,25 +284,23 @@ public final class TerrainCheck {
   }
 
   /**
-   * Returns whether some legs of a sortie may be advised where they are: well above known terrain,
-   * and at FL180 or above where it is unknown.
+   * Returns whether some legs of a sortie may be advised where they are: well above the known or
+   * estimated terrain, and at FL180 or above where there is neither.
    *
    * @param legs selects the legs by their indexes
    */
   boolean clears(IntPredicate legs) {
     return parts.stream()
         .filter(each -> legs.test(each.leg()))
-        .allMatch(each ->
-            each.ground() == null
-                ? each.heights().floorFeet() - each.seaFeet() >= UNKNOWN_TERRAIN_FLOOR_FEET
-                : each.spareFeet(datumMarginFeet) >= 0);
+        .allMatch(each -> each.isClear(datumMarginFeet));
   }
 
-  /** Returns whether a part of the route lies below FL180 over terrain that is not known. */
+  /**
+   * Returns whether a part of the route is low over unknown terrain, and not clear of its estimate.
+   */
   public boolean isLowOverUnknownTerrain() {
     return parts.stream()
-        .anyMatch(
-            each -> each.ground == null && each.heights.floorFeet() < UNKNOWN_TERRAIN_FLOOR_FEET);
+        .anyMatch(each -> each.ground() == null && each.isLow() && !each.isClear(datumMarginFeet));
   }
 
   /** Returns the greatest descent that is {@linkplain #permits permitted}. */

@@ -12,6 +12,7 @@ import hotline.flight.SortieBuilder.Level;
 import hotline.line.terms.TermsDefaults;
 import hotline.text.BadInput;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,27 @@ class TerrainCheckTest {
             throw new BadInput("terrain.missing", "N47E010");
           }
           return new Ground(500_000, footprint.intersects(SUMMIT) ? 3_400_000 : 500_000, 30_000);
+        }
+      };
+
+  /** Knows no elevations. It estimates 2,000 ft, 20,000 ft at the summit, and nothing at 10° E. */
+  private static final EarthSurface ESTIMATED_EARTH =
+      new EarthSurface() {
+        @Override
+        public SeaLevel seaLevel(Footprint footprint) {
+          return EARTH.seaLevel(footprint);
+        }
+
+        @Override
+        public Ground ground(Footprint footprint) {
+          throw new BadInput("terrain.not-configured");
+        }
+
+        @Override
+        public OptionalLong estimateHighestGroundMm(Footprint footprint) {
+          return footprint.intersects(UNKNOWN)
+              ? OptionalLong.empty()
+              : OptionalLong.of(footprint.intersects(SUMMIT) ? 6_096_000 : 609_600);
         }
       };
 
@@ -125,5 +147,45 @@ class TerrainCheckTest {
     assertThat(check.obstructions()).isEmpty();
     assertThat(check.permits(1_000)).isTrue();
     assertThat(check.permits(-1_000)).isFalse();
+  }
+
+  private static TerrainCheck estimate(SortieBuilder sortie) {
+    return TerrainCheck.of(FlownRoute.of(sortie.build("")), ESTIMATED_EARTH, DATUM_MARGIN_FEET);
+  }
+
+  /** The greatest descent is given in whole thousands of feet. */
+  @ParameterizedTest
+  @CsvSource({
+    "6, FL100, 5000, true, false",
+    "6, FL040, 0, false, true",
+    "6, 3500 ft AMSL, 0, true, false",
+    "6, 2500 ft AMSL, 0, false, true",
+    "8, FL300, 7000, true, false",
+    "8, FL220, 0, false, false",
+    "8, FL200, 0, false, true",
+    "8, FL090, 0, false, true",
+    "10, FL210, 2000, true, false",
+    "10, FL170, 0, false, true"
+  })
+  void estimateLimitsDescentsAndNewPlacesButIsNeverAnObstruction(
+      double lng, String level, long descentFeet, boolean isClear, boolean isLow) {
+    TerrainCheck check = estimate(from(lng - 0.3).flyTo(1, at(lng + 0.3), Level.of(level), 200));
+    assertThat(check.descentMaxFeet() / 1_000 * 1_000).isEqualTo(descentFeet);
+    assertThat(check.clears(_ -> true)).isEqualTo(isClear);
+    assertThat(check.isLowOverUnknownTerrain()).isEqualTo(isLow);
+    assertThat(check.obstructions()).isEmpty();
+    assertThat(check.beginsBelowGround()).isFalse();
+    assertThat(check.permits(500)).isTrue();
+  }
+
+  @Test
+  void climbBetweenTwoLegsIsNotLoweredTowardsTheSummit() {
+    for (double climbsAt : new double[] {6.5, 7.8}) {
+      SortieBuilder sortie =
+          from(6)
+              .flyTo(1, at(climbsAt), Level.of("FL150"), 200)
+              .flyTo(2, at(9), Level.of("FL280"), 200);
+      assertThat(estimate(sortie).permits(-2_000)).isEqualTo(climbsAt == 6.5);
+    }
   }
 }

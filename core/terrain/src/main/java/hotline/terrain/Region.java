@@ -48,7 +48,12 @@ final class Region {
 
   /** Converts a footprint to a region. A footprint that contains a pole becomes a polar cap. */
   static Region of(Footprint footprint) {
-    List<Position> border = borderOf(footprint);
+    return of(footprint, SEGMENT_LENGTH_MM);
+  }
+
+  /** Works like {@link #of(Footprint)}, but divides the edges into segments of the given length. */
+  static Region of(Footprint footprint, long segmentLengthMm) {
+    List<Position> border = borderOf(footprint, segmentLengthMm);
     double[] lats = border.stream().mapToDouble(each -> each.latNanodegrees() / 1e9).toArray();
     double[] lngs = border.stream().mapToDouble(each -> each.lngNanodegrees() / 1e9).toArray();
     for (int i = 1; i < lngs.length; i++) {
@@ -69,7 +74,7 @@ final class Region {
         new double[] {-180, 180, 180, -180, -180});
   }
 
-  private static List<Position> borderOf(Footprint footprint) {
+  private static List<Position> borderOf(Footprint footprint, long segmentLengthMm) {
     List<Position> corners =
         switch (footprint) {
           case Outline outline -> outline.vertices();
@@ -80,7 +85,7 @@ final class Region {
       Position from = corners.get(i);
       Position to = corners.get((i + 1) % corners.size());
       long lengthMm = from.distanceMm(to);
-      int pieces = Math.clamp(Math.ceilDiv(lengthMm, SEGMENT_LENGTH_MM), 1, SEGMENTS_PER_EDGE_MAX);
+      int pieces = Math.clamp(Math.ceilDiv(lengthMm, segmentLengthMm), 1, SEGMENTS_PER_EDGE_MAX);
       long bearing = pieces == 1 ? 0 : from.initialBearingMillidegrees(to);
       border.add(from);
       for (int piece = 1; piece < pieces; piece++) {

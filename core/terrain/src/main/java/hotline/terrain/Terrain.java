@@ -10,11 +10,13 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Earth's surface according to the EGM96 geoid and a folder of DTED files. The folder is
- * scanned once, when a ground elevation is first needed. This class is thread-safe.
+ * The Earth's surface according to the EGM96 geoid, a folder of DTED files and the built-in
+ * estimate of the highest ground. The folder is scanned once, when a ground elevation is first
+ * needed. This class is thread-safe.
  */
 public final class Terrain implements EarthSurface {
   /** The maximum number of tiles under one footprint: about 2 GB at the highest resolution. */
@@ -54,7 +56,7 @@ public final class Terrain implements EarthSurface {
   /**
    * Creates a terrain model without reading any files yet.
    *
-   * @param folder the folder of DTED files; if null, only sea level is known
+   * @param folder the folder of DTED files; if null, only sea level and the estimate are known
    */
   public Terrain(@Nullable Path folder) {
     this.folder = folder;
@@ -73,6 +75,11 @@ public final class Terrain implements EarthSurface {
       groundCache.put(footprint, ground);
     }
     return ground;
+  }
+
+  @Override
+  public OptionalLong estimateHighestGroundMm(Footprint footprint) {
+    return HighestGround.under(footprint);
   }
 
   private synchronized TerrainFolder scannedFolder() {

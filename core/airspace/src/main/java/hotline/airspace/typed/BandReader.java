@@ -14,6 +14,7 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,14 @@ public record BandReader(InputReader input, @Nullable EarthSurface surface, long
    * @param readBack explains the conversion to the user; empty if the heights were exact
    */
   public record Reading(HeightBand band, Sentence readBack) {}
+
+  /**
+   * A ceiling above ground that was converted with an estimate of the ground.
+   *
+   * @param ceiling the ceiling above sea level, which {@link #read} accepts
+   * @param note tells the user that it is an estimate
+   */
+  public record EstimatedCeiling(String ceiling, Sentence note) {}
 
   /** Returns a reader that knows neither the geoid nor the terrain. */
   public static BandReader withoutTerrain(InputReader input) {
@@ -68,11 +77,7 @@ public record BandReader(InputReader input, @Nullable EarthSurface surface, long
       return widen(floor, ceiling);
     }
     if (isLocal(low) && isLocal(high)) {
-      boolean isEmpty =
-          low.reference() == high.reference() && low.heightMm().compareTo(high.heightMm()) >= 0;
-      if (isEmpty || high.isSurface()) {
-        throw ceilingBelowFloor(floor, ceiling);
-      }
+      requireDepth(floor, ceiling);
       return convert(floor, ceiling, surface, footprint);
     }
     if (high.reference() != Reference.GROUND || high.isSurface()) {
@@ -83,6 +88,48 @@ public record BandReader(InputReader input, @Nullable EarthSurface surface, long
         widen(floor, TypedHeight.aboveSea(ceiling, ground.highestMm() + ground.marginMm()));
     Sentence explanation = describeLimit(ceiling, heightMm(high) + ground.highestMm());
     return new Reading(widened.band(), explanation.followedBy(widened.readBack()));
+  }
+
+  /**
+   * Measures an AGL ceiling from the {@linkplain EarthSurface#estimateHighestGroundMm estimated
+   * ground}, where the terrain files do not cover an area. The result can be thousands of feet too
+   * high. That suits an area that others must avoid, but not a flight, which would then conflict
+   * with the aircraft that are well above it.
+   *
+   * @param area the parts of the area, which get one ceiling
+   * @return empty if the ceiling needs no estimate, or if there is none
+   */
+  public Optional<EstimatedCeiling> estimateCeiling(
+      String floor, String ceiling, List<Footprint> area) {
+    VerticalLimit high = VerticalLimit.read(ceiling);
+    if (surface == null || high.reference() != Reference.GROUND || high.isSurface()) {
+      return Optional.empty();
+    }
+    requireDepth(floor, ceiling);
+    Sentence cause = null;
+    long groundMm = Long.MIN_VALUE;
+    for (Footprint part : area) {
+      try {
+        Ground ground = surface.ground(part);
+        groundMm = Math.max(groundMm, ground.highestMm() + ground.marginMm());
+      } catch (BadInput unknown) {
+        OptionalLong estimateMm = surface.estimateHighestGroundMm(part);
+        if (estimateMm.isEmpty()) {
+          return Optional.empty();
+        }
+        groundMm = Math.max(groundMm, estimateMm.getAsLong());
+        cause = unknown.sentence();
+      }
+    }
+    if (cause == null) {
+      return Optional.empty();
+    }
+    high.requireInRangeOf(Datum.W84);
+    String altitude = (long) Math.ceil(toFeet(groundMm + heightMm(high))) + " ft AMSL";
+    Sentence note = Sentence.of("height.ceiling-estimated", ceiling.strip(), altitude);
+    // A missing or damaged file is reported, whereas having no files is normal.
+    boolean hasFiles = !cause.key().equals("terrain.not-configured");
+    return Optional.of(new EstimatedCeiling(altitude, hasFiles ? note.followedBy(cause) : note));
   }
 
   /**
@@ -117,6 +164,16 @@ public record BandReader(InputReader input, @Nullable EarthSurface surface, long
 
   private static boolean isLocal(VerticalLimit limit) {
     return limit.reference() == Reference.SEA || limit.reference() == Reference.GROUND;
+  }
+
+  private static void requireDepth(String floor, String ceiling) {
+    VerticalLimit low = VerticalLimit.read(floor);
+    VerticalLimit high = VerticalLimit.read(ceiling);
+    boolean isEmpty =
+        low.reference() == high.reference() && low.heightMm().compareTo(high.heightMm()) >= 0;
+    if (isEmpty || high.isSurface()) {
+      throw ceilingBelowFloor(floor, ceiling);
+    }
   }
 
   private Reading widen(String floor, String ceiling) {

@@ -1,6 +1,7 @@
 package hotline.airspace.typed;
 
 import hotline.airspace.Footprint;
+import java.util.OptionalLong;
 
 /**
  * The heights of sea level and of the ground, from which {@link BandReader} converts AMSL and AGL
@@ -26,4 +27,16 @@ public interface EarthSurface {
    * @throws hotline.text.BadInput if the elevation of any part of the footprint is unknown
    */
   Ground ground(Footprint footprint);
+
+  /**
+   * Estimates an upper bound of the ground within the footprint, above sea level. The result is
+   * empty if there is no estimate for some part of it.
+   *
+   * <p>Use the estimate only where {@link #ground} has no answer. It usually lies thousands of feet
+   * above the real ground, so it can show that a height is clear of the terrain, but never that it
+   * is not. On rare occasions, it misses a summit.
+   */
+  default OptionalLong estimateHighestGroundMm(Footprint footprint) {
+    return OptionalLong.empty();
+  }
 }

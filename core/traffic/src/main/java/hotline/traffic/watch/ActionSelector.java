@@ -220,7 +220,7 @@ final class ActionSelector {
 
   private boolean isBlindDescent(AvoidingAction action) {
     return action.manoeuvre() == Manoeuvre.DESCEND
-        && action.target() < Surroundings.BLIND_DESCENT_BELOW_FT
+        && action.target() < Surroundings.ABOVE_ALL_TERRAIN_FT
         && surroundings.isBlindDescent(outcome(action, typicalPath(action)));
   }
 

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  *       the advice says that the other's action could cancel it.
  *   <li>An aircraft is not sent to a level that, as far as the tracks show, the other may have been
  *       given.
- *   <li>A {@linkplain Surroundings#isBlindDescent descent over unknown ground} is a last resort.
+ *   <li>A {@linkplain Surroundings#isBlindDescent descent that may not clear unknown ground} is a
+ *       last resort.
  *   <li>An aircraft has one action for all of its alerts, and aircraft that {@linkplain Formations
  *       fly together} have the same one. It is kept until it becomes unsafe.
  *   <li>An aircraft whose position is doubtful, or which reports a resolution advisory, gets no

@@ -7,18 +7,12 @@ import java.util.List;
 
 /** Checks the paths of one aircraft against the known terrain. */
 record TerrainClearance(Scene scene, Surroundings surroundings, AircraftSnapshot state) {
-  /**
-   * The required height above the ground: 1,000 ft of obstacle clearance, and another 1,000 ft
-   * because the pressure altitude can differ from the true altitude.
-   */
-  private static final double TERRAIN_CLEARANCE_FT = 2_000;
-
   private static final double TERRAIN_TOLERANCE_FT = 100;
 
   /** Returns whether a path is too low, and lower over the ground than the one that it replaces. */
   boolean isApproached(SampledPath path, SampledPath without) {
     double clearanceFt = terrainClearanceFt(path);
-    return clearanceFt < TERRAIN_CLEARANCE_FT
+    return clearanceFt < Surroundings.TERRAIN_CLEARANCE_FT
         && clearanceFt < Math.max(0, terrainClearanceFt(without) - TERRAIN_TOLERANCE_FT);
   }
 

@@ -14,6 +14,8 @@ import static hotline.traffic.watch.EncounterOutcome.Finding.RESOLVED;
 import static hotline.traffic.watch.EncounterOutcome.Finding.SAME_LEVEL;
 import static hotline.traffic.watch.EncounterOutcome.Finding.SEEN_IN_TIME;
 import static hotline.traffic.watch.EncounterOutcome.Finding.WORSE;
+import static hotline.traffic.watch.EncounterSample.ESTIMATED_GROUND;
+import static hotline.traffic.watch.EncounterSample.UNKNOWN_GROUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
@@ -50,7 +52,7 @@ class ClosedLoopAdviceTest {
   @Test
   void adviceKeepsItsResultsInASmallSample() {
     EncounterSample sample =
-        EncounterSample.ofEveryClass(Passes.ORDINARY, 60_000_001, 1_000_000, 500);
+        EncounterSample.ofEveryClass(Passes.ORDINARY, UNKNOWN_GROUND, 60_000_001, 1_000_000, 500);
     sample.print("Small sample");
     assertThat(sample.count(COLLISION_COURSE)).isEqualTo(1_044);
     assertThat(sample.with(NEAR_COLLISION)).hasSizeLessThanOrEqualTo(34);
@@ -64,7 +66,8 @@ class ClosedLoopAdviceTest {
   @LongTest
   @Test
   void adviceKeepsTheClaimedRatesInThePublishedSample() {
-    EncounterSample sample = EncounterSample.ofEveryClass(Passes.ORDINARY, 500_001, 0, 12_000);
+    EncounterSample sample =
+        EncounterSample.ofEveryClass(Passes.ORDINARY, ESTIMATED_GROUND, 500_001, 0, 12_000);
     sample.print("Published sample");
     assertThat(sample.count(NEAR_COLLISION))
         .isLessThanOrEqualTo(sample.count(COLLISION_COURSE) * 5 / 100);
@@ -82,7 +85,8 @@ class ClosedLoopAdviceTest {
   @ParameterizedTest
   @CsvSource({"SPREAD_LATE, 70000001, 960", "SPREAD_EARLY, 80000001, 480"})
   void adviceCausesFewNearCollisionsAmongEvenlySpreadPasses(Passes passes, int first, int count) {
-    EncounterSample sample = EncounterSample.ofEveryClass(passes, first, 1_000_000, count);
+    EncounterSample sample =
+        EncounterSample.ofEveryClass(passes, ESTIMATED_GROUND, first, 1_000_000, count);
     sample.print(passes.name());
     assertThat(sample.with(CAUSED))
         .hasSizeLessThanOrEqualTo(sample.count(COLLISION_COURSE) * 5 / 100);

@@ -65,8 +65,9 @@ record EncounterOutcome(Kind kind, int seed, Set<Finding> findings, String descr
   }
 
   /** Flies an encounter without advice, and again with a new screen for each party. */
-  static EncounterOutcome of(Kind kind, Passes passes, int seed, Supplier<Screen> screens) {
-    FlownEncounter encounter = new FlownEncounter(kind, passes, seed);
+  static EncounterOutcome of(
+      Kind kind, Passes passes, int seed, double estimatedGroundFt, Supplier<Screen> screens) {
+    FlownEncounter encounter = new FlownEncounter(kind, passes, seed, estimatedGroundFt);
     Result without = encounter.fly(Screen.BLANK, Screen.BLANK);
     Result with = encounter.fly(screens.get(), screens.get());
     Set<Finding> findings = EnumSet.noneOf(Finding.class);

@@ -30,7 +30,13 @@ import java.util.stream.Stream;
 
 /** The outcomes of a set of flown encounters. */
 record EncounterSample(List<EncounterOutcome> outcomes) {
-  /** Flies the given encounters with the product's advice. */
+  /** The built-in estimates of the open sea, a plain, the Alps and Everest, in feet. */
+  static final List<Double> ESTIMATED_GROUND = List.of(0.0, 2_100.0, 14_600.0, 29_200.0);
+
+  /** The ground of Greenland, for example. */
+  static final List<Double> UNKNOWN_GROUND = List.of(Double.NaN);
+
+  /** Flies the given encounters with the product's advice, over unknown ground. */
   static EncounterSample of(Kind kind, int... seeds) {
     return of(kind, () -> Screen.COORDINATED, seeds);
   }
@@ -38,21 +44,29 @@ record EncounterSample(List<EncounterOutcome> outcomes) {
   static EncounterSample of(Kind kind, Supplier<Screen> screens, int... seeds) {
     return new EncounterSample(
         IntStream.of(seeds)
-            .mapToObj(seed -> EncounterOutcome.of(kind, Passes.ORDINARY, seed, screens))
+            .mapToObj(seed -> EncounterOutcome.of(kind, Passes.ORDINARY, seed, Double.NaN, screens))
             .toList());
   }
 
   /**
    * Flies {@code count} consecutive seeds of each class with the product's advice.
    *
+   * @param groundFt the estimates of the ground, which the seeds take in turn
    * @param stride by how much the first seed of each class exceeds that of the class before it
    */
-  static EncounterSample ofEveryClass(Passes passes, int firstSeed, int stride, int count) {
+  static EncounterSample ofEveryClass(
+      Passes passes, List<Double> groundFt, int firstSeed, int stride, int count) {
     List<EncounterOutcome> outcomes = new ArrayList<>();
     int first = firstSeed;
     for (Kind kind : Kind.values()) {
       for (int seed = first; seed < first + count; seed++) {
-        outcomes.add(EncounterOutcome.of(kind, passes, seed, () -> Screen.COORDINATED));
+        outcomes.add(
+            EncounterOutcome.of(
+                kind,
+                passes,
+                seed,
+                groundFt.get(seed % groundFt.size()),
+                () -> Screen.COORDINATED));
       }
       first += stride;
     }

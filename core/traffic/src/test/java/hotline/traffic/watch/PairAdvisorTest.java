@@ -22,18 +22,17 @@ class PairAdvisorTest {
 
   private PairAdvisor advisor = new PairAdvisor(Surroundings.UNKNOWN);
 
-  private static AircraftSnapshot aircraft(
-      double northNm, double eastNm, double feet, int degrees) {
+  static AircraftSnapshot aircraft(double northNm, double eastNm, double feet, int degrees) {
     return new AircraftSnapshot(
         northNm / 60, eastNm / 60, feet, 230, Math.toRadians(degrees), 0, 0, 0, Double.NaN);
   }
 
-  private static Scene scene(int atS, AircraftSnapshot... all) {
+  static Scene scene(int atS, AircraftSnapshot... all) {
     List<String> ids = IntStream.range(0, all.length).mapToObj(i -> "4b000" + i).toList();
     return new Scene(atS * 1_000_000L, ids, List.of(all), MINIMA, (_, _) -> MINIMA, 120);
   }
 
-  private static Situation alertWith(int other) {
+  static Situation alertWith(int other) {
     return new Situation(
         other, "4b0000", "4b000" + other, Situation.State.PREDICTED, Cause.STRAIGHT, 0, 0, 0, 0, 0);
   }
@@ -337,7 +336,7 @@ class PairAdvisorTest {
     return new PairAdvisor(Surroundings.UNKNOWN).advise(scene, alert).get(side).action();
   }
 
-  private static AircraftSnapshot atSpeed(double knots, double northNm, double feet, int degrees) {
+  static AircraftSnapshot atSpeed(double knots, double northNm, double feet, int degrees) {
     return new AircraftSnapshot(
         northNm / 60, 0, feet, knots * 1852 / 3600, Math.toRadians(degrees), 0, 0, 0, Double.NaN);
   }
@@ -439,15 +438,15 @@ class PairAdvisorTest {
     advisor = new PairAdvisor(groundAt(0));
     assertThat(manoeuvre(advise(0, pair).getFirst())).isEqualTo(Manoeuvre.DESCEND);
 
-    assertThat(adviceWhenHemmedIn(6_000).action())
+    assertThat(adviceWhenHemmedIn(6_000, Surroundings.UNKNOWN).action())
         .isEqualTo(new AvoidingAction(Manoeuvre.DESCEND, 5_000));
-    assertThat(Objects.requireNonNull(adviceWhenHemmedIn(6_000).outcome()))
+    assertThat(Objects.requireNonNull(adviceWhenHemmedIn(6_000, Surroundings.UNKNOWN).outcome()))
         .matches(Surroundings.UNKNOWN::isBlindDescent);
-    assertThat(adviceWhenHemmedIn(5_000).action()).isNull();
+    assertThat(adviceWhenHemmedIn(5_000, Surroundings.UNKNOWN).action()).isNull();
   }
 
   /** The opposing aircraft is too close to climb through, and there is traffic on both sides. */
-  private static AircraftAdvice adviceWhenHemmedIn(int feet) {
+  static AircraftAdvice adviceWhenHemmedIn(int feet, Surroundings surroundings) {
     Scene scene =
         scene(
             0,
@@ -455,6 +454,6 @@ class PairAdvisorTest {
             aircraft(14, 0, feet + 400, 180),
             aircraft(0, 6, feet, 0),
             aircraft(0, -6, feet, 0));
-    return new PairAdvisor(Surroundings.UNKNOWN).advise(scene, alertWith(1)).getFirst();
+    return new PairAdvisor(surroundings).advise(scene, alertWith(1)).getFirst();
   }
 }

@@ -290,6 +290,14 @@ class ChangeInFlightScenesTest extends CrossingScenes {
   }
 
   @Test
+  void lowerLevelDrawsACautionOnlyIfItDoesNotClearTheEstimatedGround() {
+    launch(patrol("FL150-160"));
+
+    assertThat(check(level("FL120-130")).cautions().toString()).doesNotContain("terrain");
+    assertThat(check(level("FL030-040")).cautions().toString()).contains("terrain is not known");
+  }
+
+  @Test
   void diversionIsCheckedButNeverAdvisedToWait() {
     southDeclares(SceneArea.circle(5).around(25, 40).between(5_000, 16_000).from(0).until(420));
     launch(patrol("FL150-160"));
@@ -299,7 +307,7 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     assertThat(answer.options())
         .extracting(each -> each.choice())
         .containsExactly(TakeOffChoice.NOW);
-    assertThat(answer.cautions().toString()).contains("terrain is not known");
+    assertThat(answer.cautions().toString()).doesNotContain("terrain");
     var _ = accept(answer, TakeOffChoice.NOW);
     assertBothRoomsShowAConflict();
     assertThat(phrase()).contains("divert direct to");

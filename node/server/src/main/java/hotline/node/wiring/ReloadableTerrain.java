@@ -4,6 +4,7 @@ import hotline.airspace.Footprint;
 import hotline.airspace.typed.EarthSurface;
 import hotline.node.config.TerrainConfig;
 import hotline.terrain.Terrain;
+import java.util.OptionalLong;
 
 /** The node's terrain, whose folder is read again after a reload. This class is thread-safe. */
 final class ReloadableTerrain implements EarthSurface {
@@ -26,5 +27,10 @@ final class ReloadableTerrain implements EarthSurface {
   @Override
   public Ground ground(Footprint footprint) {
     return current.ground(footprint);
+  }
+
+  @Override
+  public OptionalLong estimateHighestGroundMm(Footprint footprint) {
+    return current.estimateHighestGroundMm(footprint);
   }
 }

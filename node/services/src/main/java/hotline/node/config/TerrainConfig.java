@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings for heights above sea level and above the ground.
  *
- * @param folder the folder of DTED files, or null if the node has no terrain
+ * @param folder the folder of DTED files, or null if the node has none
  * @param allowanceFt the altimeter error by which each converted floor and ceiling is widened
  */
 public record TerrainConfig(@Nullable Path folder, int allowanceFt) {

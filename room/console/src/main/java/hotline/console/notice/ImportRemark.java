@@ -51,6 +51,7 @@ public record ImportRemark(Gravity gravity, Sentence brief, Sentence text, Sente
           Map.entry("review.no-rate", "review.brief.no-rate"),
           Map.entry("sortie.fast-descent", "review.brief.fast-descent"),
           Map.entry("sortie.unknown-elevation", "review.brief.unknown-elevation"),
+          Map.entry("height.ceiling-estimated", "review.brief.estimated-ceiling"),
           Map.entry("obstacle.crosses", "review.brief.keep-out"),
           Map.entry("broad.declared", "broad.choice.broad"),
           Map.entry(NoticePreview.TERRAIN_IMPORT_KEY, "review.brief.terrain"),

@@ -6,6 +6,7 @@ import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.BandReader.EstimatedCeiling;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedHeight;
@@ -34,6 +35,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -340,16 +342,14 @@ final class ItemReview {
       compareWithFreeText(properties, radius);
       for (List<Position> corners : outlinesOf(shape, radius)) {
         List<String> outline = corners.stream().map(QuantityFormat::formatPosition).toList();
-        var volume =
-            new NoticeRequest.Volume(
-                outline, corners.size() == 1 ? radius : null, floor, ceiling, start, end, null);
-        if (volumes.add(volume)) {
-          Footprint footprint = context.input().footprint(outline, volume.radius());
+        String circleRadius = corners.size() == 1 ? radius : null;
+        Footprint footprint = context.input().footprint(outline, circleRadius);
+        String top =
+            floor.isEmpty() || ceiling.isEmpty() ? ceiling : checkBand(floor, ceiling, footprint);
+        if (volumes.add(
+            new NoticeRequest.Volume(outline, circleRadius, floor, top, start, end, null))) {
           footprints.add(footprint);
           addPreviewOutline(footprint);
-          if (!floor.isEmpty() && !ceiling.isEmpty()) {
-            checkBand(floor, ceiling, footprint);
-          }
         }
       }
     }
@@ -449,17 +449,29 @@ final class ItemReview {
     return text;
   }
 
-  /** Checks the heights over one outline, and notes how they will be converted or widened. */
-  private void checkBand(String floor, String ceiling, Footprint footprint) {
+  /**
+   * Checks the heights over one outline, and notes how they will be converted or widened.
+   *
+   * @return the ceiling to declare, which for a NOTAM may be measured from the estimated ground
+   */
+  private String checkBand(String floor, String ceiling, Footprint footprint) {
     try {
-      Sentence readBack = context.bands().read(floor, ceiling, footprint).readBack();
+      Optional<EstimatedCeiling> estimate =
+          item.isNotam
+              ? context.bands().estimateCeiling(floor, ceiling, List.of(footprint))
+              : Optional.empty();
+      estimate.ifPresent(it -> notes.add(it.note()));
+      String top = estimate.map(EstimatedCeiling::ceiling).orElse(ceiling);
+      Sentence readBack = context.bands().read(floor, top, footprint).readBack();
       if (!readBack.isEmpty()) {
         notes.add(readBack);
       }
+      return top;
     } catch (BadInput e) {
       boolean lacksTerrain = e.sentence().key().equals("input.ceiling-needs-terrain");
       errors.add(
           lacksTerrain ? e.sentence().followedBy(Sentence.of("import.no-ground")) : e.sentence());
+      return ceiling;
     }
   }
 

@@ -5,6 +5,7 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.BandReader.EstimatedCeiling;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedHeight;
 import hotline.api.input.KeepOutLimits;
@@ -77,17 +78,20 @@ public final class KeepOutParser {
     }
     TimeInterval times = parseTimes(period, bands.input());
     List<Footprint> footprints = KeepOutGeometry.footprintsOf(ground.points(), ground.radiusMm());
+    HeightBand heights = parseHeights(levels, bands, footprints, notes);
     return new Parsed(
-        new KeepOutArea(
-            ground.points(), ground.radiusMm(), parseHeights(levels, bands, footprints), times),
+        new KeepOutArea(ground.points(), ground.radiusMm(), heights, times),
         enclosure == null ? null : enclosure.original(),
         Sentence.join(" ", notes));
   }
 
   private static HeightBand parseHeights(
-      KeepOutLimits levels, BandReader bands, List<Footprint> ground) {
+      KeepOutLimits levels, BandReader bands, List<Footprint> ground, List<Sentence> notes) {
     String floor = levels.from().isEmpty() ? "GND" : levels.from();
-    String ceiling = levels.to().isEmpty() ? "UNL" : levels.to();
+    String typedCeiling = levels.to().isEmpty() ? "UNL" : levels.to();
+    Optional<EstimatedCeiling> estimate = bands.estimateCeiling(floor, typedCeiling, ground);
+    estimate.ifPresent(it -> notes.add(it.note()));
+    String ceiling = estimate.map(EstimatedCeiling::ceiling).orElse(typedCeiling);
     HeightBand band =
         ground.stream()
             .map(each -> bands.read(floor, ceiling, each).band())

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that a node proposes only moves that can be flown. The terrain is a plateau at 2,000 m, and
- * is unknown beyond it.
+ * is only estimated beyond it.
  */
 @GateTest
 class FlyableMovesScenarioTest {
@@ -128,6 +128,12 @@ class FlyableMovesScenarioTest {
     assertThat(
             offeredFeet(
                 area(WEST_POSITION, "FL150", "FL200", 3), area(WEST_POSITION, "FL140", "FL150", 3)))
+        .as("over the Jura")
+        .contains(-1_000L);
+    assertThat(
+            offeredFeet(
+                area(EAST_POSITION, "FL150", "FL200", 3), area(EAST_POSITION, "FL140", "FL150", 3)))
+        .as("over the Alps")
         .isEmpty();
     assertThat(
             offeredFeet(

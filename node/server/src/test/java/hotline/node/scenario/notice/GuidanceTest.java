@@ -66,7 +66,7 @@ class GuidanceTest {
       assertThat(check.summary().toString())
           .contains("above FL210", "not yet checked against other flights");
       List<FlightObstacle.Choice> choices = check.preview().obstacles().getFirst().choices();
-      // The terrain is unknown, so no level below FL180 is safe.
+      // No level below the block clears the estimate of the Alps.
       assertThat(choices)
           .extracting(FlightObstacle.Choice::direction)
           .containsExactly("above", "after");

@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Plans and flies ordinary sorties on two real nodes, which have no terrain. */
+/** Plans and flies ordinary sorties on two real nodes, which have no terrain files. */
 @LongTest
 class OrdinarySortiesTest {
   private static TwoNodes line;

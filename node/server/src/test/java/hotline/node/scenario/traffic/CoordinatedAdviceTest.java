@@ -15,6 +15,7 @@ import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
+import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the coordinated advice of a running node, from the feed to the other party's WARNING. */
 @LongTest
 class CoordinatedAdviceTest {
-  private static final String ROW = "%d,%s,%s,%.6f,7,%d,466,%d,0%n";
+  private static final String ROW = "%d,%s,%s,%.6f,%.3f,%d,466,%d,0%n";
 
   private static final int THIRD_APPEARS_S = 45;
 
@@ -36,6 +37,10 @@ class CoordinatedAdviceTest {
 
   /** Starts a line whose feed replays a head-on pair, and later a third aircraft below it. */
   private TwoNodes startLine() throws IOException {
+    return startLine(46, 7);
+  }
+
+  private TwoNodes startLine(double lat, double lng) throws IOException {
     String header =
         "time_s,icao24,callsign,lat_deg,lon_deg,baro_alt_ft,ground_speed_kt,track_deg,"
             + "vertical_rate_fpm\n";
@@ -43,12 +48,14 @@ class CoordinatedAdviceTest {
     for (int second = 0; second < 120; second++) {
       double flown = second * 0.00216;
       pair.append(
-          String.format(Locale.ROOT, ROW, second, "00000a", "NORTH1", 46 + flown, 30_000, 0));
+          String.format(Locale.ROOT, ROW, second, "00000a", "NORTH1", lat + flown, lng, 30_000, 0));
       pair.append(
-          String.format(Locale.ROOT, ROW, second, "00000b", "SOUTH1", 46.55 - flown, 30_000, 180));
+          String.format(
+              Locale.ROOT, ROW, second, "00000b", "SOUTH1", lat + 0.55 - flown, lng, 30_000, 180));
       if (second >= THIRD_APPEARS_S) {
         pair.append(
-            String.format(Locale.ROOT, ROW, second, "00000c", "BELOW", 46.02 + flown, 29_000, 0));
+            String.format(
+                Locale.ROOT, ROW, second, "00000c", "BELOW", lat + 0.02 + flown, lng, 29_000, 0));
       }
     }
     Path file = Files.writeString(folder.resolve("near.csv"), pair);
@@ -66,6 +73,20 @@ class CoordinatedAdviceTest {
 
   private static AlertViews.Detail detail(TwoNodes line) {
     return line.north().alerts().alert(1).orElseThrow();
+  }
+
+  /** Over the Alps, the first advice for the same pair is to descend to FL290. */
+  @GateTest
+  @Test
+  void adviceDoesNotDescendIntoEverest() throws IOException {
+    try (TwoNodes line = startLine(27.7, 86.925)) {
+      assertSucceeded(line.north().submit(new TrafficRequest.RunFeed("near", true)));
+      line.waitUntil(() -> !line.north().alerts().alerts(false).isEmpty(), "an alert is raised");
+      assertThat(detail(line).coordinated())
+          .extracting(each -> each.advice() == null ? "" : each.advice().words().toString())
+          .hasSize(2)
+          .allMatch(words -> words.startsWith("TURN") || words.startsWith("CLIMB"));
+    }
   }
 
   /** Without the keep-out, the first advice is to descend, as the next test shows. */

@@ -10,15 +10,13 @@ import hotline.text.BadInput;
 import hotline.traffic.watch.Advice;
 import hotline.traffic.watch.Surroundings;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
  * Gives the advice access to this node's terrain, the other parties' notices and the agreed lines.
  */
 public final class NodeSurroundings implements Surroundings {
-  /** No ground is near an aircraft above this height, so no terrain file is read for it. */
-  private static final int ABOVE_ALL_TERRAIN_FT = 32_000;
-
   private static final double MM_PER_FOOT = 304.8;
 
   private final WatchContext context;
@@ -50,6 +48,13 @@ public final class NodeSurroundings implements Surroundings {
     } catch (BadInput _) {
       return Double.NaN;
     }
+  }
+
+  @Override
+  public double estimateHighestGroundFt(Advice.Point from, Advice.Point to) {
+    OptionalLong mm =
+        context.surface().estimateHighestGroundMm(ManoeuvreNoticeFinder.circleAroundLeg(from, to));
+    return mm.isPresent() ? mm.getAsLong() / MM_PER_FOOT : Double.NaN;
   }
 
   @Override
