@@ -58,6 +58,7 @@ class ReadingPathsTest {
           entry(ItemKind.OWN_AIRCRAFT_LOST, "todo.aircraft.lost"),
           entry(ItemKind.OWN_AIRCRAFT_OFF_PLAN, "todo.own-aircraft"),
           entry(ItemKind.OWN_AIRCRAFT_IN_OTHER_LEVELS, "todo.aircraft.levels"),
+          entry(ItemKind.OWN_AIRCRAFT_OFF_ARRANGEMENT, "todo.aircraft.breach"),
           entry(ItemKind.OWN_AIRCRAFT_ADVISORY, "todo.aircraft.advisory"),
           entry(ItemKind.OWN_AIRCRAFT_EMERGENCY, "todo.emergency"),
           entry(ItemKind.LATE_FLIGHT, "todo.late"),

@@ -14,6 +14,8 @@
   ${page.text("todo.conflict.offered", other)}
 @elseif(conflict.state() == ConflictState.UNABLE)
   ${page.text("todo.conflict.unable", other)}
+@elseif(conflict.offersMoveOnGround())
+  ${page.text("todo.conflict.on-ground", other)}
 @elseif(brief)
   <b>${page.text(conflict.toMove().equals(page.line().party()) ? "todo.conflict.ours.brief" : "todo.conflict.theirs.brief", other)}</b>
 @elseif(conflict.toMove().equals(page.line().party()))

@@ -11,7 +11,7 @@
   !{var call = conflict.messageId() == null ? null : page.api().messages().message(conflict.messageId()).orElse(null);}
   !{boolean movable = page.permissionsFor(conflict.ownEntity()).allows(LineAction.MOVE);}
   !{boolean calls = !movable || conflict.unresolvable() || !conflict.toMove().equals(page.line().party());}
-  !{boolean callLeads = calls && !conflict.offersMoveToThisParty();}
+  !{boolean callLeads = calls && !conflict.offersMoveToThisParty() && !(movable && conflict.offersMoveOnGround());}
   !{var profile = page.offers(Right.SPEAK) ? ConflictProfile.of(page, conflict) : null;}
   !{boolean answers = profile != null && conflict.asksThisPartyToMove();}
   !{boolean asksFirst = answers && conflict.toBeAnsweredHere() && profile.isOnlyOursAirborne();}

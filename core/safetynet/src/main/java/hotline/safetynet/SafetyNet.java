@@ -13,6 +13,7 @@ import hotline.safetynet.danger.ForeignAircraft;
 import hotline.safetynet.danger.PairFindings;
 import hotline.safetynet.flight.AircraftChecks;
 import hotline.safetynet.flight.Airfields;
+import hotline.safetynet.flight.BreachCheck;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.FlightWatch;
 import hotline.safetynet.flight.Hovers;
@@ -78,6 +79,7 @@ public final class SafetyNet {
   private final AlertAdvisor advisor;
   private final AreaCheck areaCheck;
   private final LevelCheck levelCheck;
+  private final BreachCheck breachCheck;
   private final CrossingLog crossings;
   private final Airfields airfields;
   private final Runnable onChange;
@@ -105,6 +107,7 @@ public final class SafetyNet {
     pairWatch.setKnownAircraft(track -> Hovers.isAircraft(track, airfields));
     dangers = new DangerRegister(onChange);
     levelCheck = new LevelCheck(dangers);
+    breachCheck = new BreachCheck(dangers);
     advisor = new AlertAdvisor(dangers.of(DangerKind.ALERT, ""), adviceMemory);
     crossings =
         new CrossingLog(each -> {
@@ -200,7 +203,10 @@ public final class SafetyNet {
             alerts().list(),
             pairMemory);
     alerts().update(findings, nowUs, picture.utcUs());
-    new AircraftChecks(flights, levels, dangers, outages, nowUs, clockOffsetUs).run();
+    var breaches =
+        breachCheck.update(
+            plans, flights, settings.conformance(), picture.scene()::isDoubtful, nowUs);
+    new AircraftChecks(flights, levels, breaches, dangers, outages, nowUs, clockOffsetUs).run();
     reviewDoubts();
   }
 
@@ -208,9 +214,9 @@ public final class SafetyNet {
   public void updateWithoutFeeds(long utcUs, WatchSettings settings, DeclaredPlans plans) {
     updateStrips(utcUs, 0, settings, plans, List.of(), FeedOutages.NONE);
     levels = levelCheck.update(plans, strips, utcUs);
-    new AircraftChecks(
-            MatchedFlights.NONE.withStrips(strips), levels, dangers, FeedOutages.NONE, utcUs, 0)
-        .run();
+    MatchedFlights flights = MatchedFlights.NONE.withStrips(strips);
+    var breaches = breachCheck.update(plans, flights, settings.conformance(), _ -> true, utcUs);
+    new AircraftChecks(flights, levels, breaches, dangers, FeedOutages.NONE, utcUs, 0).run();
   }
 
   private void updateStrips(

@@ -114,7 +114,7 @@ final class ConflictItems {
   /** Returns whether this party, rather than the other one, has to take the next step. */
   static boolean isForThisParty(Conflict conflict) {
     if (conflict.awaitsOurAgreement() || conflict.arranged()) {
-      return conflict.awaitsOurAgreement() || conflict.breachesArrangement();
+      return conflict.awaitsOurAgreement();
     }
     return conflict.unresolvable()
         || conflict.offersMoveToThisParty()
@@ -162,8 +162,8 @@ final class ConflictItems {
 
   /**
    * Identifies what the officer has to learn about an arrangement: that one is proposed, that ours
-   * was declined, that it no longer holds, or that our aircraft breaks it. The result becomes a
-   * part of the item's key.
+   * was declined, or that it no longer holds. The result becomes a part of the item's key. A breach
+   * is a danger of the aircraft, and has an item of its own.
    */
   private static Optional<String> arrangementNews(Conflict conflict) {
     Arrangement proposal = conflict.proposal();
@@ -181,10 +181,7 @@ final class ConflictItems {
         (proposal != null && (isDeclined || conflict.awaitsOurAgreement())
                 ? "-" + proposal.id()
                 : "")
-            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "")
-            + (agreed != null && conflict.breachesArrangement()
-                ? "-" + agreed.breachedSince()
-                : "");
+            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "");
     return Optional.of(news).filter(each -> !each.isEmpty());
   }
 

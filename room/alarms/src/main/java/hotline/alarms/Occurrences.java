@@ -76,7 +76,9 @@ final class Occurrences {
     if (!acknowledged.isEmpty()) {
       endOccurrences(evaluation, nowNs);
     }
-    handover.retainPresent(evaluation.items(), nowNs);
+    handover
+        .update(evaluation.items(), nowNs)
+        .forEach(each -> acknowledged.remove(each.occurrenceId()));
     List<TodoItem> result = new ArrayList<>();
     for (TodoItem item : evaluation.items()) {
       if (!item.canBeAcknowledged() || item.isAlarm() || !isCovered(item, evaluation, nowNs)) {
@@ -95,6 +97,7 @@ final class Occurrences {
         acknowledged.remove(entry.occurrenceId());
         return false;
       }
+      handover.onCovered(item, entry);
       // An alert begins a new occurrence whenever it must sound again, so its severity may rise in
       // silence.
       return entry.covers(
@@ -139,7 +142,6 @@ final class Occurrences {
         endedById.put(id, new Ended(entry.acknowledgement(), nowNs));
         if (last != null && id.equals(last.item().occurrenceId())) {
           hoverFilter.onEnded(last.item(), quietById.get(id), entry, nowNs);
-          handover.onEnded(last.item(), entry, nowNs);
         }
       }
     }
@@ -230,6 +232,8 @@ final class Occurrences {
   void acknowledge(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
     put(item.occurrenceId(), item, by, evaluation, nowNs);
     hoverFilter.onAcknowledged(item, nowNs);
+    handover.onAcknowledged(
+        item, new Entry(item.occurrenceId(), item.severity(), item.sounds(), by));
 
     String cause = causeIdOf(item);
     if (cause != null && item.sounds()) {

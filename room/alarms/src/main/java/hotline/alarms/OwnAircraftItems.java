@@ -61,6 +61,11 @@ final class OwnAircraftItems {
                   ItemKind.OWN_AIRCRAFT_IN_OTHER_LEVELS,
                   danger,
                   Sentence.of("todo.aircraft.levels", name));
+          case ARRANGEMENT_BREACH ->
+              item(
+                  ItemKind.OWN_AIRCRAFT_OFF_ARRANGEMENT,
+                  danger,
+                  Sentence.of("todo.aircraft.breach", name));
           case EMERGENCY ->
               item(
                   ItemKind.OWN_AIRCRAFT_EMERGENCY,

@@ -16,6 +16,8 @@ import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.ConflictPeriod;
+import hotline.api.view.FlightViews.Place;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +28,14 @@ import org.junit.jupiter.api.Test;
 class ConflictDeadlineTest {
   private final ScriptedApi node = new ScriptedApi();
   private Instant now = NOW;
+  private Duration elapsed = Duration.ZERO;
   private final TodoService todo =
       new TodoService(
           node.api(),
           new AcknowledgedItems(List.of(), _ -> {}),
           Runnable::run,
           () -> now,
-          () -> 0,
+          () -> elapsed.toNanos(),
           wait -> wait);
 
   private static Instant minute(int minutes) {
@@ -164,6 +167,30 @@ class ConflictDeadlineTest {
     assertThat(step(1, Map.of(), with(twice, "reference", "same"))).isEqualTo("ACT_NOW");
     assertThat(step(2, Map.of(), meetingAt(with(twice, "reference", "worse"), 10, 22)))
         .isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void answeredConflictSoundsAgainIfItsAmendedFlightsCannotBeCompared() {
+    Conflict answered = with(forSouth(conflict("A", 10)), "answered", true, "messageId", "m");
+    Conflict unknown = with(forSouth(conflict("A", 10)), "certainty", Certainty.POSSIBLE);
+    assertThat(step(0, Map.of(), answered)).isEqualTo("ACT_NOW sounds");
+
+    assertThat(step(1, Map.of(), unknown)).isEqualTo("ACT_NOW");
+    elapsed = Duration.ofSeconds(16);
+    assertThat(step(1, Map.of(), unknown)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(2, Map.of(), unknown)).isEqualTo("ACT_NOW");
+  }
+
+  @Test
+  void unansweredConflictSoundsAgainAtAnotherPlaceOrAfterManySmallSteps() {
+    Conflict here = with(forSouth(conflict("A", 10)), "place", sample(Place.class));
+    Conflict there = with(here, "place", sample(Place.class, "latNanodegrees", 200_000_000L));
+    assertThat(step(0, Map.of(), here)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(0, Map.of(), there)).isEqualTo("ACT_NOW sounds");
+
+    assertThat(step(0, Map.of(), meetingAt(there, 9, 15))).isEqualTo("ACT_NOW");
+    assertThat(step(0, Map.of(), meetingAt(there, 8, 15))).isEqualTo("ACT_NOW");
+    assertThat(step(0, Map.of(), meetingAt(there, 7, 15))).isEqualTo("ACT_NOW sounds");
   }
 
   @Test

@@ -163,6 +163,7 @@ final class ItemScenarios {
       case LATE_CROSSING -> listing("lateCrossings", sample(BoundaryViews.LateCrossing.class));
       case OWN_AIRCRAFT_EMERGENCY -> aircraftDanger(StripViews.Concern.EMERGENCY);
       case OWN_AIRCRAFT_IN_OTHER_LEVELS -> aircraftDanger(StripViews.Concern.OTHER_LEVELS);
+      case OWN_AIRCRAFT_OFF_ARRANGEMENT -> aircraftDanger(StripViews.Concern.ARRANGEMENT_BREACH);
       case OWN_AIRCRAFT_LOST -> aircraftDanger(StripViews.Concern.LOSS);
       case OWN_AIRCRAFT_ADVISORY -> aircraftDanger(StripViews.Concern.ADVISORY);
       case UNRELIABLE_TRAFFIC ->

@@ -66,6 +66,8 @@ final class SampleArrangements {
             null,
             false,
             null),
-        List.of());
+        List.of(),
+        false,
+        false);
   }
 }

@@ -78,6 +78,8 @@ final class SampleConflicts {
         false,
         null,
         null,
-        List.of());
+        List.of(),
+        false,
+        false);
   }
 }

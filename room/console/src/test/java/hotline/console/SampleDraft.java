@@ -83,7 +83,9 @@ final class SampleDraft {
         false,
         null,
         null,
-        List.of());
+        List.of(),
+        false,
+        false);
   }
 
   /** Returns an own notice as other parties see it. */

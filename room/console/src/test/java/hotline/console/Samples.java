@@ -346,7 +346,9 @@ public final class Samples {
         false,
         null,
         null,
-        List.of());
+        List.of(),
+        false,
+        false);
   }
 
   static TermsViews.Terms terms(long number, String state, List<String> signedBy, String margin) {

@@ -267,6 +267,15 @@ public final class ConflictArea {
         || !contains(largest.period(), proposed.period());
   }
 
+  /**
+   * Returns whether this conflict is at the levels of another, and within a minimum of its place.
+   */
+  public boolean isInAirspaceOf(ConflictArea other) {
+    Circle place = other.largestRegion().place();
+    return other.region.band().holds(region.band(), 0)
+        && reachMm(place.centre()) <= place.radiusMm();
+  }
+
   /** Returns in which respect this conflict lies outside a region, or empty if it is inside. */
   public Optional<EndReason> findDepartureFrom(Region agreed) {
     if (!contains(agreed.period(), region.period())) {

@@ -17,10 +17,15 @@ public enum DangerKind {
   /** An aircraft of this party reports an emergency. */
   EMERGENCY,
   /** An aircraft of this party is level in the levels of another party, without a flight. */
-  OTHER_LEVELS;
+  OTHER_LEVELS,
+  /** An aircraft of this party does not keep to the level or the time of an arrangement. */
+  ARRANGEMENT_BREACH;
 
   /** Returns whether the facts are an {@link AircraftCondition}, and not those of an encounter. */
   public boolean concernsOneAircraft() {
-    return this == AIRCRAFT_LOSS || this == DEVIATION || this == EMERGENCY || this == OTHER_LEVELS;
+    return switch (this) {
+      case ALERT, AREA, REPORTED_ALERT, REPORTED_AREA -> false;
+      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, OTHER_LEVELS, ARRANGEMENT_BREACH -> true;
+    };
   }
 }

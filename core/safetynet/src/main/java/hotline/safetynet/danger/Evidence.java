@@ -8,7 +8,7 @@ public enum Evidence {
   /** One of its aircraft continues as another track, which is checked in its place. */
   OTHER_TRACK,
   RECORDING_ENDED,
-  /** The flight or keep-out has ended, and no new version has replaced it. */
+  /** The flight, keep-out or arrangement has ended, and no new version has replaced it. */
   PLAN_ENDED,
   /** The danger of a new version of its area has taken over its aircraft. */
   REPLACED,

@@ -31,12 +31,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the strips of one update into dangers: the loss, the deviation, the emergency and the wrong
- * level of each aircraft. The subject of a danger is the number of its strip, so the danger
- * outlasts tracks and flights.
+ * Turns the strips of one update into dangers: the loss, the deviation, the emergency, the wrong
+ * level and the breaches of arrangements of each aircraft. The subject of a danger begins with the
+ * number of its strip, so the danger outlasts tracks and flights.
  *
- * <p>The detail of a loss, a deviation or a wrong level is the cause whose sound it shares, or else
- * empty. That of an emergency is its name. A resolution advisory counts as a further emergency.
+ * <p>The detail of an emergency is its name. A resolution advisory counts as a further emergency.
+ * The detail of any other danger is the cause whose sound it shares, or else empty.
  */
 public final class AircraftChecks {
   /** The detail of a resolution advisory against traffic for which no alert has sounded. */
@@ -57,6 +57,7 @@ public final class AircraftChecks {
   private final Strips strips;
   private final Map<Long, Deviation> deviations = new HashMap<>();
   private final Map<Long, LevelCheck.Result> levels;
+  private final BreachCheck.Result breaches;
   private final DangerRegister dangers;
   private final FeedOutages outages;
   private final long nowUs;
@@ -66,11 +67,13 @@ public final class AircraftChecks {
   public AircraftChecks(
       MatchedFlights flights,
       Map<Long, LevelCheck.Result> levels,
+      BreachCheck.Result breaches,
       DangerRegister dangers,
       FeedOutages outages,
       long nowUs,
       long clockOffsetUs) {
     this.levels = levels;
+    this.breaches = breaches;
     this.dangers = dangers;
     this.outages = outages;
     this.nowUs = nowUs;
@@ -86,7 +89,7 @@ public final class AircraftChecks {
 
   /** Returns the number of the strip that a danger of one aircraft concerns. */
   public static long stripOf(Danger danger) {
-    return Long.parseLong(conditionOf(danger).subject().replace(ADVISORY_SUFFIX, ""));
+    return Long.parseLong(conditionOf(danger).subject().split("/", 2)[0]);
   }
 
   private static AircraftCondition conditionOf(Danger danger) {
@@ -116,6 +119,7 @@ public final class AircraftChecks {
     run(DangerKind.DEVIATION, this::findDeviation, this::answerForDeviation);
     run(DangerKind.EMERGENCY, this::findEmergencies, this::answerForEmergency);
     run(DangerKind.OTHER_LEVELS, this::findOtherLevels, this::answerForOtherLevels);
+    run(DangerKind.ARRANGEMENT_BREACH, this::findBreaches, this::answerForBreach);
     run(DangerKind.AIRCRAFT_LOSS, this::findLoss, AircraftChecks::clear);
   }
 
@@ -252,6 +256,21 @@ public final class AircraftChecks {
     return answer instanceof Answer.Unknown lost
         ? new Answer.Unknown(lost.facts(), lost.loss(), lost.isOutage(), true)
         : answer;
+  }
+
+  private Stream<Finding> findBreaches(Followed aircraft, Map<String, Danger> open) {
+    return breaches.breaches().getOrDefault(aircraft.strip().number(), List.of()).stream()
+        .map(each -> found(aircraft.strip(), each, 0));
+  }
+
+  private Answer answerForBreach(Danger danger, Followed aircraft) {
+    String subject = conditionOf(danger).subject();
+    if (breaches.ended().contains(subject)) {
+      return new Answer.Clear(danger.facts(), Evidence.PLAN_ENDED);
+    }
+    return breaches.kept().contains(subject)
+        ? clear(danger, aircraft)
+        : undecided(danger, aircraft.strip());
   }
 
   private Stream<Finding> findEmergencies(Followed aircraft, Map<String, Danger> open) {

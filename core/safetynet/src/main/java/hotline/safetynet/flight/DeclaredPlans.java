@@ -16,7 +16,17 @@ public record DeclaredPlans(
     List<OwnNotice> flights,
     List<DeclaredWay> disclosedPaths,
     Optional<Terms> terms,
-    String party) {
+    String party,
+    BindingArrangements arrangements) {
   public static final DeclaredPlans NONE =
       new DeclaredPlans(List.of(), List.of(), Optional.empty(), "");
+
+  /** Creates the plans of a caller that does not know the arrangements. */
+  public DeclaredPlans(
+      List<OwnNotice> flights,
+      List<DeclaredWay> disclosedPaths,
+      Optional<Terms> terms,
+      String party) {
+    this(flights, disclosedPaths, terms, party, BindingArrangements.UNKNOWN);
+  }
 }

@@ -115,6 +115,7 @@ class LevelCheckTest extends StripFixture {
       new AircraftChecks(
               MatchedFlights.NONE.withStrips(shown),
               check.update(plans, shown, nowUs),
+              BreachCheck.Result.NONE,
               dangers,
               FeedOutages.NONE,
               nowUs,

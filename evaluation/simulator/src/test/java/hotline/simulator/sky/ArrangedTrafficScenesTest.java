@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.IncidentRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.StatusRequest;
@@ -11,6 +12,7 @@ import hotline.api.view.ArrangementViews.ArrangementDraft;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.testkit.GateTest;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 @GateTest
 class ArrangedTrafficScenesTest extends ArrangedScenes {
   private static final int MEETING_S = 200;
+  private static final String BREACH = "^OWN_AIRCRAFT_OFF_ARRANGEMENT";
 
   @Test
   void aircraftThatKeepTheirLevelsPassWithoutAnAlert() {
@@ -232,7 +235,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     arrangeLevels();
     scene.playUntil(240);
 
-    scene.assertSounds(60, 240, "").isNotEmpty();
+    scene.mustHaveSounded(60, 240, BREACH);
   }
 
   @Test
@@ -247,10 +250,78 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     scene.playUntil(240);
 
     // The officers agreed shortly before second 0, and the pilot has two minutes from then.
-    scene.mustNotHaveSounded(10, 100, "");
-    scene.mustHaveSounded(100, 160, "^CONFLICT ");
+    scene.assertSounds(10, 240, "").hasSize(1);
+    scene.mustHaveSounded(100, 160, BREACH);
+    scene.assertListed(BREACH).isEmpty();
     assertThat(conflict(scene.north).breachesArrangement()).isFalse();
     assertArranged(true);
+  }
+
+  @Test
+  void breachOutlastsALostTrackAndARestartAndEndsWhenTheAircraftIsSeenAtItsLevel() {
+    var hawk1 = circlingBelowItsLevel("HAWK1", 0);
+    hawk1.at(150).vanishes();
+    hawk1.at(160).heightTo(16_000, 2_000);
+    hawk1.at(260).seenBy(SceneFeed.ADSB);
+    launchBoth();
+    arrangeLevels();
+    scene.playUntil(150);
+    Instant since = breachedSince();
+    scene.playUntil(220);
+    scene.assertSounds(150, 220, "").as("the loss sounds once").hasSize(1);
+
+    scene.restartNorth();
+    scene.playUntil(255);
+    scene.mustList(BREACH);
+    assertThat(breachedSince()).isEqualTo(since);
+
+    scene.playUntil(280);
+    scene.assertListed(BREACH).isEmpty();
+    assertThat(conflict(scene.north).breachesArrangement()).isFalse();
+  }
+
+  @Test
+  void breachThatContinuesAcrossARestartKeepsItsTimeAndEndsWithTheArrangement() {
+    var _ = circlingBelowItsLevel("HAWK1", 0);
+    launchBoth();
+    String id = arrangeLevels();
+    scene.playUntil(150);
+    Instant since = breachedSince();
+
+    scene.restartNorth();
+    scene.playUntil(180);
+    assertThat(breachedSince()).isEqualTo(since);
+    scene.assertSounds(150, 180, BREACH + "|^CONFLICT").hasSize(1);
+    assertThat(scene.north.api().ownAircraft().stripsNeedingAttention().dangers())
+        .singleElement()
+        .satisfies(each -> assertThat(each.words().toString()).contains("Tell your pilot", "160"));
+
+    scene.north.submits(new ArrangementRequest.Decide(id, ArrangementRequest.Step.END));
+    play(3);
+    scene.assertListed(BREACH).isEmpty();
+  }
+
+  @Test
+  void formationThatBreaksAnArrangementSoundsOnce() {
+    var _ = circlingBelowItsLevel("HAWK1", 0);
+    var _ = circlingBelowItsLevel("HAWK2", 0.5);
+    declareBoth(
+        block("HAWK1", BLOCK).toBuilder().members(List.of("HAWK2")).build(),
+        block("ORLAN1", BLOCK));
+    activate(scene.north, hawk);
+    arrangeLevels();
+    scene.playUntil(160);
+
+    scene.assertListed(BREACH).hasSize(2);
+    scene.assertSounds(10, 160, BREACH).hasSize(1);
+  }
+
+  private SceneAircraft circlingBelowItsLevel(String callsign, double x) {
+    return scene.aircraft(callsign, x, 0).flies(0, 300, 14_000).turns(3);
+  }
+
+  private Instant breachedSince() {
+    return requireNonNull(requireNonNull(conflict(scene.north).arrangement()).breachedSince());
   }
 
   @Test
@@ -273,7 +344,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     activate(scene.south, orlan);
     scene.playUntil(300);
 
-    scene.assertSounds(100, 300, "").isNotEmpty();
+    scene.mustHaveSounded(100, 300, BREACH);
   }
 
   @Test

@@ -277,6 +277,11 @@ final class Scene implements AutoCloseable {
         .toList();
   }
 
+  /** Returns the sounds so far that match a pattern. */
+  List<Item> sounds(String pattern) {
+    return sounds(0, second, pattern);
+  }
+
   /** Begins an assertion about all sounds so far. */
   ListAssert<Item> assertSounds() {
     return assertSounds(0, second, "");

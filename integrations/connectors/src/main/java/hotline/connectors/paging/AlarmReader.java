@@ -311,6 +311,7 @@ final class AlarmReader {
       case OWN_AIRCRAFT_LOST -> Sentence.of("todo.aircraft.lost.paged");
       case OWN_AIRCRAFT_ADVISORY -> Sentence.of("todo.aircraft.advisory.paged");
       case OWN_AIRCRAFT_IN_OTHER_LEVELS -> Sentence.of("todo.aircraft.levels.paged");
+      case OWN_AIRCRAFT_OFF_ARRANGEMENT -> Sentence.of("todo.aircraft.breach.paged");
       case OWN_AIRCRAFT_EMERGENCY -> Sentence.of("todo.emergency.paged");
       default -> item.topic() == PagingTopic.FAULT ? item.title() : null;
     };

@@ -4,18 +4,14 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
-import hotline.node.base.BoundedMap;
-import hotline.record.statement.StatementId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -35,17 +31,6 @@ public final class ConflictTracker {
    * Below this number, ended conflicts are retained so that officers can review them.
    */
   private static final int ENDED_PAIR_EVICTION_THRESHOLD = 10_000;
-
-  /** The maximum number of pairs of notice versions for which CONFLICT messages are remembered. */
-  private static final int MAX_PAIRS_WITH_CONFLICT_MESSAGES = 100_000;
-
-  /**
-   * The maximum number of CONFLICT messages that are remembered for one pair of notice versions.
-   */
-  private static final int MAX_CONFLICT_MESSAGES_PER_PAIR = 8;
-
-  /** A CONFLICT message and the party that sent it. */
-  public record ConflictMessageRef(StatementId message, String senderParty) {}
 
   /** One of this party's notices and another party's notice, regardless of version. */
   public record NoticePair(EntityId own, EntityId other) {}
@@ -137,16 +122,24 @@ public final class ConflictTracker {
 
   private final NearestPairs nearestPairs = new NearestPairs(this::hasHadExactConflict);
 
-  /** The CONFLICT messages that have been sent about each pair of notice versions. */
-  private final Map<Set<NoticeRef>, SequencedSet<ConflictMessageRef>> conflictMessagesByVersions =
-      BoundedMap.evictingOldest(MAX_PAIRS_WITH_CONFLICT_MESSAGES);
+  private final ConflictRequests requests;
 
   /**
    * Creates an empty tracker. The listener is called whenever the state of a pair of notices
    * changes. It is called with the tracker's lock held, so it must return quickly.
    */
   public ConflictTracker(Consumer<PairState> pairStateListener) {
+    this(pairStateListener, new ConflictRequests());
+  }
+
+  private ConflictTracker(Consumer<PairState> pairStateListener, ConflictRequests requests) {
     this.pairStateListener = pairStateListener;
+    this.requests = requests;
+  }
+
+  /** Returns the CONFLICT messages about the tracked pairs. */
+  public ConflictRequests requests() {
+    return requests;
   }
 
   /**
@@ -154,12 +147,8 @@ public final class ConflictTracker {
    * notices, and a copy of this tracker's current CONFLICT messages.
    */
   public ConflictTracker withPastState(List<PairState> pastStates) {
-    ConflictTracker past = new ConflictTracker(_ -> {});
+    ConflictTracker past = new ConflictTracker(_ -> {}, requests.copy());
     pastStates.forEach(past::storePairState);
-    synchronized (this) {
-      conflictMessagesByVersions.forEach((pair, messages) ->
-          past.conflictMessagesByVersions.put(pair, new LinkedHashSet<>(messages)));
-    }
     return past;
   }
 
@@ -294,6 +283,7 @@ public final class ConflictTracker {
       return;
     }
     nearestPairs.remove(pair, before.otherParty());
+    requests.onResolved(before);
     pairStateListener.accept(before.asEnded());
     if (before.lastConflict() == null) {
       removePair(pair);
@@ -390,45 +380,5 @@ public final class ConflictTracker {
    */
   public static boolean mayStillConflict(PairState pairState) {
     return !pairState.hasEnded() && !(pairState.assessment() instanceof ConflictAssessment.Clear);
-  }
-
-  /** Remembers a CONFLICT message about the two given notice versions. */
-  public synchronized void addConflictMessage(
-      NoticeRef first, NoticeRef second, ConflictMessageRef messageRef) {
-    if (first.equals(second)) {
-      return;
-    }
-    SequencedSet<ConflictMessageRef> messages =
-        conflictMessagesByVersions.computeIfAbsent(
-            Set.of(first, second), _ -> new LinkedHashSet<>());
-    if (messages.size() < MAX_CONFLICT_MESSAGES_PER_PAIR) {
-      messages.add(messageRef);
-    }
-  }
-
-  /** Forgets a CONFLICT message about two notice versions, because the line's rules refused it. */
-  public synchronized void removeConflictMessage(
-      NoticeRef first, NoticeRef second, StatementId message) {
-    if (!first.equals(second)) {
-      conflictMessagesByVersions
-          .getOrDefault(Set.of(first, second), new LinkedHashSet<>())
-          .removeIf(messageRef -> messageRef.message().equals(message));
-    }
-  }
-
-  /**
-   * Returns the IDs of the CONFLICT messages that a party has sent about two notice versions, in
-   * order of arrival.
-   */
-  public synchronized List<StatementId> conflictMessages(
-      NoticeRef first, NoticeRef second, String senderParty) {
-    return first.equals(second)
-        ? List.of()
-        : conflictMessagesByVersions
-            .getOrDefault(Set.of(first, second), new LinkedHashSet<>())
-            .stream()
-            .filter(messageRef -> messageRef.senderParty().equals(senderParty))
-            .map(ConflictMessageRef::message)
-            .toList();
   }
 }

@@ -140,6 +140,7 @@ final class DetailRound {
   private boolean markPairsUndecidedAfterFailure(IOException failure) {
     pairsInCurrentRequest.forEach(
         each -> pairComparison.markUndecided(each, String.valueOf(failure.getMessage())));
+    pendingPairs.forEach(pairComparison::onDisclosureFailed);
     return false;
   }
 

@@ -9,13 +9,16 @@ import hotline.line.disclosure.RecordedNotice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
+import hotline.node.details.ConflictRequests.Request;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.NoticePair;
 import hotline.node.details.ConflictTracker.PairState;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,15 @@ final class PairComparison {
   /** A pair is assessed after each answer, and most answers add no volume to it. */
   private final Map<Comparison, Optional<Conflict>> comparisons =
       BoundedMap.evictingOldest(CACHED_COMPARISONS_MAX);
+
+  private record Amendment(Comparison comparison, Request asked) {}
+
+  /** Whether each amended conflict is no worse than the one that was answered. */
+  private final Map<Amendment, Boolean> amendments =
+      BoundedMap.evictingOldest(CACHED_COMPARISONS_MAX);
+
+  private final Set<List<NoticeRef>> incompleteDisclosures =
+      Collections.newSetFromMap(BoundedMap.evictingOldest(CACHED_COMPARISONS_MAX));
 
   private @Nullable Terms termsOfComparisons;
 
@@ -159,6 +171,7 @@ final class PairComparison {
         || !pairState.other().equals(undecidedPair.other().notice())) {
       return;
     }
+    onDisclosureFailed(undecidedPair.pair());
     ConflictAssessment possible = new ConflictAssessment.Possible(reason);
     try {
       updateAssessmentIfChanged(
@@ -166,6 +179,26 @@ final class PairComparison {
     } catch (IOException e) {
       updateAssessmentIfChanged(pairState, possible);
     }
+  }
+
+  /**
+   * Notes that the volumes of a pair have not all arrived. The missing ones could hide a worse
+   * conflict, so an answer about earlier versions does not apply until they have.
+   */
+  synchronized void onDisclosureFailed(NoticePair pair) {
+    conflictTracker
+        .findPairState(pair)
+        .filter(each -> !conflictTracker.isFullyKnownConflict(each))
+        .ifPresent(each -> {
+          incompleteDisclosures.add(versionsOf(each));
+          if (conflictTracker.requests().setContinued(each, Optional.empty())) {
+            pairStateListener.accept(each);
+          }
+        });
+  }
+
+  private static List<NoticeRef> versionsOf(PairState pairState) {
+    return List.of(pairState.own(), pairState.other());
   }
 
   /**
@@ -181,21 +214,53 @@ final class PairComparison {
     }
     if (!currentTerms.equals(termsOfComparisons)) {
       comparisons.clear();
+      amendments.clear();
       termsOfComparisons = currentTerms;
     }
     List<ExactVolume> otherVolumes =
         List.copyOf(detailExchange.store().disclosedVolumes(pairState.other()).values());
+    var comparison = new Comparison(own, pairState.other(), otherVolumes.size());
     Optional<Conflict> conflict =
         comparisons.computeIfAbsent(
-            new Comparison(own, pairState.other(), otherVolumes.size()),
+            comparison,
             _ ->
                 DetailLoop.findConflict(
                     own, ownVolumes.get(), pairState.other(), otherVolumes, currentTerms));
     boolean areAllVolumesKnown = fallback instanceof ConflictAssessment.Clear;
+    if (conflict.isPresent()) {
+      // This precedes the new assessment, which would otherwise cause a new request.
+      Optional<Request> earlier =
+          areAllVolumesKnown || !incompleteDisclosures.contains(versionsOf(pairState))
+              ? findAnswered(pairState, comparison, conflict.get(), currentTerms)
+              : Optional.empty();
+      if (conflictTracker.requests().setContinued(pairState, earlier)) {
+        pairStateListener.accept(pairState);
+      }
+    } else if (areAllVolumesKnown) {
+      conflictTracker.requests().onResolved(pairState);
+    }
     return conflict
         .map(each -> areAllVolumesKnown ? each : each.withUnknownVolumes())
         .<ConflictAssessment>map(ConflictAssessment.Exact::new)
         .orElse(fallback);
+  }
+
+  /** Returns the answered request about earlier versions, unless the conflict has become worse. */
+  private Optional<Request> findAnswered(
+      PairState pairState, Comparison comparison, Conflict conflict, Terms currentTerms)
+      throws IOException {
+    Request asked = conflictTracker.requests().findAnsweredBefore(pairState).orElse(null);
+    if (asked == null) {
+      return Optional.empty();
+    }
+    var amendment = new Amendment(comparison, asked);
+    Boolean isNoWorse = amendments.get(amendment);
+    if (isNoWorse == null) {
+      isNoWorse =
+          new AmendedConflicts(detailExchange.store(), currentTerms).isNoWorse(conflict, asked);
+      amendments.put(amendment, isNoWorse);
+    }
+    return isNoWorse ? Optional.of(asked) : Optional.empty();
   }
 
   private void updateAssessmentIfChanged(PairState pairState, ConflictAssessment assessment) {

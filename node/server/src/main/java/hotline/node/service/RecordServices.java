@@ -31,6 +31,7 @@ import hotline.node.service.status.StatusHistoryViews;
 import hotline.node.service.status.StatusService;
 import hotline.node.service.terms.RulesService;
 import hotline.node.service.terms.TermsService;
+import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.picture.TrafficPicture;
 import java.util.function.Supplier;
 
@@ -65,7 +66,8 @@ final class RecordServices {
       PrivateStore store,
       ConflictTracker conflictTracker,
       PastStates pastStates,
-      Supplier<TrafficPicture> traffic) {
+      Supplier<TrafficPicture> traffic,
+      DangerRegister dangers) {
     flightHistory = new FlightHistory(context.record());
     notices = new NoticeService(context, detailExchange, store, conflictTracker, flightHistory);
     permissions = new PermissionService(context);
@@ -97,7 +99,7 @@ final class RecordServices {
             sealedFiles);
     messageViews =
         new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
-    conflicts = new ConflictViews(context, store, conflictTracker, messageViews, traffic);
+    conflicts = new ConflictViews(context, store, conflictTracker, messageViews, traffic, dangers);
     disclosures = new DisclosureService(store, notices, context.clock());
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());

@@ -94,6 +94,7 @@ import hotline.node.service.traffic.TrafficRecorder;
 import hotline.node.watch.conformance.FlightPublisher;
 import hotline.node.watch.encounter.EncounterService;
 import hotline.node.watch.feed.LiveTraffic;
+import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.picture.TrafficPicture;
 import java.io.Closeable;
 import java.io.IOException;
@@ -188,7 +189,8 @@ public final class RequestService implements Closeable {
             store,
             noticeFollowUp.conflictTracker(),
             pastStates,
-            watch.live::picture);
+            watch.live::picture,
+            watch.live.net().dangers());
     this.detailExchange = detailExchange;
     this.store = store;
     this.noticeFollowUp = noticeFollowUp;
@@ -196,6 +198,8 @@ public final class RequestService implements Closeable {
     this.trafficRecorder = trafficRecorder;
     this.watch = watch;
     this.publisher = publisher;
+    publisher.setArrangements(
+        () -> services.conflicts.bindingArrangements(runningTasks.isRestoringConflicts()));
     LiveTraffic traffic = watch.live;
     identifierStorage =
         new ConformanceService.Storage(store.aircraftIdentifiers(), services.notices, publisher);
@@ -520,7 +524,8 @@ public final class RequestService implements Closeable {
               store,
               pastConflictTracker,
               pastStates,
-              () -> TrafficPicture.EMPTY);
+              () -> TrafficPicture.EMPTY,
+              new DangerRegister(() -> {}));
       return new PastService(
           past, past.record(), past.urgent(), instant, pastServices, trafficRecorder);
     } catch (IOException e) {

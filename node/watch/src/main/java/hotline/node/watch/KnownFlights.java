@@ -6,6 +6,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.positions.SharingPlan;
+import hotline.safetynet.flight.BindingArrangements;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.safetynet.flight.OwnNotice;
 import hotline.traffic.watch.Declarations;
@@ -35,9 +36,11 @@ public record KnownFlights(
     long disclosureCount,
     Set<EntityId> inPossibleConflict,
     Map<NoticeRef, Boolean> inMarginConflict,
-    Map<String, SharingPlan> expectedPositions) {
+    Map<String, SharingPlan> expectedPositions,
+    BindingArrangements arrangements) {
   static final KnownFlights NONE =
-      new KnownFlights(Map.of(), Map.of(), -1, Set.of(), Map.of(), Map.of());
+      new KnownFlights(
+          Map.of(), Map.of(), -1, Set.of(), Map.of(), Map.of(), BindingArrangements.UNKNOWN);
 
   /** One of this party's flights, with the volumes in which it flies if this node stores them. */
   public record OwnFlight(OwnNotice plan, List<ExactVolume> volumes) {}
@@ -76,6 +79,7 @@ public record KnownFlights(
             .limit(Declarations.OTHERS_MAX)
             .toList(),
         terms,
-        party);
+        party,
+        arrangements);
   }
 }

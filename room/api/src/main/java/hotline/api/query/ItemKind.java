@@ -174,6 +174,14 @@ public enum ItemKind {
       MAJOR,
       UNACCEPTED,
       CAUSE_GONE),
+  /** This party's aircraft that does not keep to the level or the time of an arrangement. */
+  OWN_AIRCRAFT_OFF_ARRANGEMENT(
+      StripViews.AircraftDanger.class,
+      PagingTopic.OFF_PLAN,
+      STANDING,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
   /** This party's aircraft that reports a resolution advisory. This is silent during an alert. */
   OWN_AIRCRAFT_ADVISORY(
       StripViews.AircraftDanger.class, PagingTopic.OFF_PLAN, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),

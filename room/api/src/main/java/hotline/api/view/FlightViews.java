@@ -10,8 +10,10 @@ import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.api.view.MessagingViews.Delivery;
 import hotline.api.view.traffic.SeparationMinima;
 import hotline.text.Sentence;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Query results that describe notices and their conflicts. See {@link Views} for the units. */
@@ -51,6 +53,11 @@ public final class FlightViews {
           referencePoint,
           bearingMillidegrees,
           distanceMm);
+    }
+
+    public long distanceToMm(Place other) {
+      return new Position(latNanodegrees, lngNanodegrees)
+          .distanceMm(new Position(other.latNanodegrees, other.lngNanodegrees));
     }
   }
 
@@ -147,7 +154,34 @@ public final class FlightViews {
   public record Dispute(String party, Instant said, DisputeGround ground, String reason) {}
 
   /** One period in which two flights conflict. Sorties often meet on the way out and back. */
-  public record ConflictPeriod(Instant start, Instant end) {}
+  public record ConflictPeriod(Instant start, Instant end) {
+    /** How much earlier a meeting may begin before it is worse. Volumes are often cut anew. */
+    private static final Duration EARLIER_MAX = Duration.ofMinutes(2);
+
+    /** How much later a meeting may end before it is a new one. */
+    private static final Duration LATER_MAX = Duration.ofMinutes(15);
+
+    /**
+     * Returns whether the meetings after an amendment are those before it, apart from a delay or a
+     * longer stay. A meeting that fills the pause between two earlier ones is new.
+     */
+    public static boolean areCoveredBy(List<ConflictPeriod> after, List<ConflictPeriod> before) {
+      return after.stream()
+          .allMatch(each ->
+              before.stream().anyMatch(each::continues)
+                  && IntStream.range(1, before.size())
+                      .noneMatch(i -> each.fills(before.get(i - 1).end, before.get(i).start)));
+    }
+
+    private boolean continues(ConflictPeriod earlier) {
+      return !start.isBefore(earlier.start.minus(EARLIER_MAX))
+          && !end.isAfter(earlier.end.plus(LATER_MAX));
+    }
+
+    private boolean fills(Instant from, Instant until) {
+      return until.isAfter(from.plus(EARLIER_MAX)) && !start.isAfter(from) && !end.isBefore(until);
+    }
+  }
 
   /**
    * Two notices of different parties whose volumes overlap, or may overlap.
@@ -156,7 +190,8 @@ public final class FlightViews {
    *     party's exact volumes; a possible conflict is never treated as clear
    * @param horizontalMm the distance between the two flight paths at their closest approach; null
    *     if unknown
-   * @param toMove the party whose notice was recorded later, and which must therefore move
+   * @param toMove the party whose notice was recorded later, and which must therefore move. After
+   *     its answer, only an amendment that makes the conflict worse changes this.
    * @param counterMessageId if that party answered UNABLE, the id of the CONFLICT message that asks
    *     the other party to move instead; otherwise null
    * @param unresolvable whether both parties have answered UNABLE
@@ -169,6 +204,9 @@ public final class FlightViews {
    * @param arrangement the latest arrangement that was answered AFFIRM, even if it has ended
    * @param proposal a later proposal, if there is one
    * @param meetings the separate periods of the overlap, in order; never empty
+   * @param answered whether {@code toMove} has answered the request to move
+   * @param onlyOursOnGround whether the other party's flight is active, and this party's has not
+   *     left
    */
   public record Conflict(
       String reference,
@@ -196,7 +234,9 @@ public final class FlightViews {
       Boolean quiet,
       @Nullable Arrangement arrangement,
       @Nullable Arrangement proposal,
-      List<ConflictPeriod> meetings) {
+      List<ConflictPeriod> meetings,
+      Boolean answered,
+      Boolean onlyOursOnGround) {
     /** Treats the overlap as the only meeting if no meetings are known. */
     public Conflict {
       meetings =
@@ -258,6 +298,18 @@ public final class FlightViews {
     public boolean offersMoveToThisParty() {
       return state == ConflictState.UNABLE
           && !unresolvable
+          && !arranged()
+          && toMove.equals(otherParty);
+    }
+
+    /**
+     * Returns whether this party is offered a move although it is not asked for one, because the
+     * flight that has to move is already active.
+     */
+    public boolean offersMoveOnGround() {
+      return onlyOursOnGround
+          && state == ConflictState.OPEN
+          && !answered
           && !arranged()
           && toMove.equals(otherParty);
     }

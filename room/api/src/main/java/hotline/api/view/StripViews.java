@@ -85,7 +85,8 @@ public final class StripViews {
     DEVIATION,
     EMERGENCY,
     ADVISORY,
-    OTHER_LEVELS
+    OTHER_LEVELS,
+    ARRANGEMENT_BREACH
   }
 
   /**

@@ -185,6 +185,7 @@ public final class ItemCard {
       case OWN_AIRCRAFT_LOST,
           OWN_AIRCRAFT_OFF_PLAN,
           OWN_AIRCRAFT_IN_OTHER_LEVELS,
+          OWN_AIRCRAFT_OFF_ARRANGEMENT,
           OWN_AIRCRAFT_EMERGENCY,
           OWN_AIRCRAFT_ADVISORY ->
           ofSubject(page, item, "todo/ownAircraft", "danger");

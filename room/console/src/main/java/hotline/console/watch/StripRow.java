@@ -62,6 +62,7 @@ public record StripRow(
     CONTACT_LOST,
     AIRSPACE,
     TOO_CLOSE,
+    ARRANGEMENT_BREACH,
     DEVIATION,
     OTHER_LEVELS,
     DOUBTFUL,
@@ -198,6 +199,7 @@ public record StripRow(
       case LOSS -> Concern.LOSS;
       case DEVIATION -> Concern.DEVIATION;
       case OTHER_LEVELS -> Concern.OTHER_LEVELS;
+      case ARRANGEMENT_BREACH -> Concern.ARRANGEMENT_BREACH;
       case EMERGENCY -> Concern.EMERGENCY;
       case ADVISORY -> Concern.ADVISORY;
     };

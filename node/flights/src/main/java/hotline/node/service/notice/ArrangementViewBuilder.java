@@ -53,7 +53,7 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         explain(pair, status),
         ending != null && ending.reason() == EndReason.OFFICER ? ending.party() : null,
         isAgreed && watch.isPilotOverdue(proposal, own),
-        isAgreed ? watch.findBreach(proposal, own).orElse(null) : null);
+        isAgreed ? watch.findBreach(proposal).orElse(null) : null);
   }
 
   private static @Nullable Sentence explain(PairState pair, Arrangements.Status status) {

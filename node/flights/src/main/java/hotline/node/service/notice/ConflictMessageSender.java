@@ -14,6 +14,8 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
+import hotline.node.details.ConflictRequests;
+import hotline.node.details.ConflictRequests.Request;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.PairState;
@@ -29,10 +31,10 @@ import java.util.Set;
 
 /**
  * Sends CONFLICT messages. When two notices conflict, the party whose notice was recorded earlier
- * asks the other party to move, once for each pair of notice versions. Messages that have already
- * been sent are recovered from the record and the outbox, so a restart does not repeat them. While
- * a suspension blocks CONFLICT messages, they are held back until it ends. None is sent for an
- * arranged conflict.
+ * asks the other party to move, once for each pair of notice versions, unless an answered request
+ * {@linkplain ConflictRequests still applies}. Messages that have already been sent are recovered
+ * from the record and the outbox, so a restart does not repeat them. While a suspension blocks
+ * CONFLICT messages, they are held back until it ends. None is sent for an arranged conflict.
  *
  * <p>The later party sends a CONFLICT after it has answered UNABLE. This asks the earlier party to
  * move instead, and the answer shows both parties whether the conflict can be resolved.
@@ -55,6 +57,7 @@ final class ConflictMessageSender {
   private final SigningContext context;
   private final Threads threads;
   private final ConflictTracker conflictTracker;
+  private final ConflictRequests requests;
   private final Arrangements arrangements;
   private final ArrangementEndSender endSender;
 
@@ -76,17 +79,41 @@ final class ConflictMessageSender {
     this.context = context;
     this.threads = threads;
     this.conflictTracker = conflictTracker;
+    requests = conflictTracker.requests();
     arrangements = new Arrangements(context, privateStore, conflictTracker, List::of);
     endSender = new ArrangementEndSender(context, conflictTracker, arrangements);
     nextBurstNs = threads.nanoTime();
   }
 
-  /** Notifies the conflict tracker of a recorded message, if that message is a CONFLICT. */
+  /** Registers a recorded message and its answer, if that message is a CONFLICT. */
   void onRecorded(LineMessage message) {
-    if (message.mode() == context.config().mode()) {
-      registerConflictMessage(
-          message.body(), new ConflictTracker.ConflictMessageRef(message.id(), message.party()));
+    List<NoticeRef> named = message.body().notices();
+    if (message.mode() != context.config().mode()
+        || message.kind() != Kind.CONFLICT
+        || named.size() != 2) {
+      return;
     }
+    requests.add(named.getFirst(), named.getLast(), message.id(), message.party());
+    boolean isSentHere = message.party().equals(context.party());
+    for (Delivery each : message.deliveries()) {
+      if (isSentHere != each.party().equals(context.party())
+          && isStanding(each.filterByMode(message.mode()))) {
+        requests.onAnswered(
+            named.getFirst(),
+            named.getLast(),
+            isSentHere ? each.party() : message.party(),
+            !isSentHere);
+      }
+    }
+  }
+
+  /**
+   * Returns whether a party has given an answer that can outlast an amendment. An answer that names
+   * a version says that this version resolves the conflict, so any conflict after it is asked
+   * again.
+   */
+  static boolean isStanding(Delivery delivery) {
+    return delivery.finalAnswer().filter(each -> each.notice() == null).isPresent();
   }
 
   /**
@@ -96,17 +123,10 @@ final class ConflictMessageSender {
   void restoreSentMessagesFromOutbox() {
     for (Statement each : context.outbox().waitingStatements()) {
       decodeConflictMessage(each)
-          .ifPresent(message ->
-              registerConflictMessage(
-                  message, new ConflictTracker.ConflictMessageRef(each.id(), context.party())));
-    }
-  }
-
-  private void registerConflictMessage(
-      MessageBody.Message message, ConflictTracker.ConflictMessageRef messageRef) {
-    List<NoticeRef> noticeRefs = message.notices();
-    if (message.kind() == Kind.CONFLICT && noticeRefs.size() == 2) {
-      conflictTracker.addConflictMessage(noticeRefs.getFirst(), noticeRefs.getLast(), messageRef);
+          .map(MessageBody.Message::notices)
+          .filter(named -> named.size() == 2)
+          .ifPresent(
+              named -> requests.add(named.getFirst(), named.getLast(), each.id(), context.party()));
     }
   }
 
@@ -120,8 +140,7 @@ final class ConflictMessageSender {
       return;
     }
     List<NoticeRef> noticeRefs = message.get().notices();
-    conflictTracker.removeConflictMessage(
-        noticeRefs.getFirst(), noticeRefs.getLast(), statement.id());
+    requests.remove(noticeRefs.getFirst(), noticeRefs.getLast(), statement.id());
     synchronized (refusalCountsByNoticePair) {
       int _ = refusalCountsByNoticePair.merge(Set.copyOf(noticeRefs), 1, Integer::sum);
     }
@@ -152,25 +171,24 @@ final class ConflictMessageSender {
       if (pairState.hasEnded()
           || !(pairState.assessment() instanceof ConflictAssessment.Exact(Conflict conflict))
           || hasSentConflictMessage(pairState, context.party())
-          || wasConflictMessageRefusedTooOften(pairState)
           || arrangements.isArranged(pairState)) {
         continue;
       }
-      if (!pairState.mustOwnNoticeMove() || hasAnsweredUnable(pairState)) {
-        sendConflictMessage(pairState, conflict, terms.get());
+      Request request = requests.requestOf(pairState);
+      if (!wasRefusedTooOften(request)
+          && (!request.mustOwnNoticeMove() || hasAnsweredUnable(pairState))) {
+        sendConflictMessage(pairState, request, conflict, terms.get());
       }
     }
     return false;
   }
 
   private boolean hasSentConflictMessage(PairState pairState, String party) {
-    return !conflictTracker.conflictMessages(pairState.own(), pairState.other(), party).isEmpty();
+    return !requests.messagesOf(pairState.own(), pairState.other(), party).isEmpty();
   }
 
   private boolean hasAnsweredUnable(PairState pairState) {
-    return conflictTracker
-        .conflictMessages(pairState.own(), pairState.other(), pairState.otherParty())
-        .stream()
+    return requests.messagesOf(pairState.own(), pairState.other(), pairState.otherParty()).stream()
         .flatMap(conflictMessage ->
             context.read(state -> state.messages().message(conflictMessage)).stream())
         .anyMatch(conflictMessage ->
@@ -183,9 +201,9 @@ final class ConflictMessageSender {
     return delivery.finalAnswer().filter(answer -> answer.word() == Word.UNABLE).isPresent();
   }
 
-  private boolean wasConflictMessageRefusedTooOften(PairState pairState) {
+  private boolean wasRefusedTooOften(Request request) {
     synchronized (refusalCountsByNoticePair) {
-      return refusalCountsByNoticePair.getOrDefault(Set.of(pairState.own(), pairState.other()), 0)
+      return refusalCountsByNoticePair.getOrDefault(Set.of(request.own(), request.other()), 0)
           >= REFUSALS_PER_PAIR_MAX;
     }
   }
@@ -200,7 +218,8 @@ final class ConflictMessageSender {
         || state.statuses().blockingSuspensions(context.party(), nowUs, List.of(), terms).isEmpty();
   }
 
-  private void sendConflictMessage(PairState pairState, Conflict conflict, Terms terms) {
+  private void sendConflictMessage(
+      PairState pairState, Request request, Conflict conflict, Terms terms) {
     nextBurstNs = threads.nanoTime() + BURST_INTERVAL.toNanos();
     long replyByUs = Micros.fromInstant(context.clock().instant()) + terms.times().replyByUs();
     context
@@ -214,11 +233,7 @@ final class ConflictMessageSender {
                 Optional.empty(),
                 Optional.of(conflict.place()),
                 Optional.of(conflict.heights()),
-                List.of(pairState.own(), pairState.other())))
-        .ifPresent(id ->
-            conflictTracker.addConflictMessage(
-                pairState.own(),
-                pairState.other(),
-                new ConflictTracker.ConflictMessageRef(id, context.party())));
+                List.of(request.own(), request.other())))
+        .ifPresent(id -> requests.add(request.own(), request.other(), id, context.party()));
   }
 }

@@ -13,6 +13,7 @@ import hotline.api.view.ConflictName;
 import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
@@ -29,6 +30,8 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.message.MessageViews;
 import hotline.record.statement.StatementId;
+import hotline.safetynet.danger.DangerRegister;
+import hotline.safetynet.flight.BindingArrangements;
 import hotline.safetynet.picture.TrafficPicture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -72,13 +75,14 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
       PrivateStore store,
       ConflictTracker conflictTracker,
       MessageViews messageViews,
-      Supplier<TrafficPicture> traffic) {
+      Supplier<TrafficPicture> traffic,
+      DangerRegister dangers) {
     this.context = context;
     this.conflictTracker = conflictTracker;
     this.messageViews = messageViews;
     this.store = store;
     arrangementViews =
-        new ArrangementViewBuilder(context, new ArrangementWatch(context, store, traffic));
+        new ArrangementViewBuilder(context, new ArrangementWatch(context, store, traffic, dangers));
     arrangements =
         new Arrangements(
             context, store, conflictTracker, messageViews::unrecordedArrangementEndings);
@@ -129,6 +133,26 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
 
   public ArrangedFlights arrangedFlights() {
     return new ArrangedFlights(context, conflictTracker, arrangements, arrangementViews);
+  }
+
+  /**
+   * Returns the arrangements for the checks of live traffic. One that cannot be verified at present
+   * still binds its pilot.
+   *
+   * @param isRestoring whether the conflicts were being restored before this call
+   */
+  public BindingArrangements bindingArrangements(boolean isRestoring) {
+    return new BindingArrangements(
+        openPairs().stream()
+            .flatMap(pair ->
+                arrangements
+                    .arrangementOf(pair)
+                    .filter(each -> each.state() != ArrangementViews.ArrangementState.ENDED)
+                    .map(each ->
+                        arrangementViews.watch().toBinding(each.proposal(), pair.own().entity()))
+                    .stream())
+            .toList(),
+        !isRestoring);
   }
 
   List<PairState> openPairs() {
@@ -231,10 +255,14 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
     ClosestApproach closestApproach = exact == null ? null : exact.closest();
     AgreedMinima.Applied minima = exact == null ? null : exact.minima();
     boolean marginsOnly = exact != null && certainty == Certainty.EXACT && exact.marginsOnly();
-    String partyToMove = pairState.mustOwnNoticeMove() ? context.party() : pairState.otherParty();
-    String requester = pairState.mustOwnNoticeMove() ? pairState.otherParty() : context.party();
+    boolean isOursToMove = conflictTracker.requests().requestOf(pairState).mustOwnNoticeMove();
+    String partyToMove = isOursToMove ? context.party() : pairState.otherParty();
+    String requester = isOursToMove ? pairState.otherParty() : context.party();
     List<StatementId> conflictMessageIds =
-        conflictTracker.conflictMessages(pairState.own(), pairState.other(), requester).stream()
+        conflictTracker
+            .requests()
+            .messagesOf(pairState.own(), pairState.other(), requester)
+            .stream()
             .filter(this::isMessageVisibleAtViewTime)
             .toList();
     Optional<StatementId> answered =
@@ -253,7 +281,8 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         state != ConflictState.UNABLE
             ? List.of()
             : conflictTracker
-                .conflictMessages(pairState.own(), pairState.other(), partyToMove)
+                .requests()
+                .messagesOf(pairState.own(), pairState.other(), partyToMove)
                 .stream()
                 .filter(this::isMessageVisibleAtViewTime)
                 .toList();
@@ -299,7 +328,17 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
             .flatMap(arrangements::proposalOf)
             .map(each -> arrangementViews.toView(pairState, each))
             .orElse(null),
-        exact == null ? List.of() : exact.meetings().stream().map(ConflictViews::toView).toList());
+        exact == null ? List.of() : exact.meetings().stream().map(ConflictViews::toView).toList(),
+        answer.isPresent(),
+        isOpen && declared.filter(this::isOnlyOursOnGround).isPresent());
+  }
+
+  private boolean isOnlyOursOnGround(PairState pairState) {
+    return context
+            .read(state -> state.notices().findLive(pairState.other().entity()))
+            .filter(each -> each.state() != NoticeState.ACCEPTED)
+            .isPresent()
+        && !arrangementViews.watch().isAirborne(pairState.own().entity());
   }
 
   private static FlightViews.ConflictPeriod toView(TimeInterval times) {
@@ -339,7 +378,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
 
   /**
    * Returns the short reference of a conflict, which is the same for both parties. It names first
-   * the notice that may stay, and then the notice that has to move.
+   * the notice that was recorded earlier.
    */
   private static String conflictReference(PairState pairState) {
     return conflictReference(pairState.own(), pairState.other(), pairState.mustOwnNoticeMove());

@@ -209,11 +209,12 @@ public final class NoticeFollowUp implements Closeable {
           StatusEffect.StatusChanged _ ->
           true;
       case MessageEffect.DeliveryChanged changed ->
-          changed
-              .delivery()
-              .finalAnswer()
-              .filter(each -> each.word() == Word.UNABLE || each.word() == Word.AFFIRM)
-              .isPresent();
+          ConflictMessageSender.isStanding(changed.delivery())
+              || changed
+                  .delivery()
+                  .finalAnswer()
+                  .filter(each -> each.word() == Word.UNABLE || each.word() == Word.AFFIRM)
+                  .isPresent();
       default -> false;
     };
   }
@@ -380,6 +381,10 @@ public final class NoticeFollowUp implements Closeable {
       case NoticeEffect.Declared(Notice notice) -> onNoticeDeclared(notice);
       case NoticeEffect.Ended ended -> onNoticeEnded(ended.entity());
       case MessageEffect.MessageArrived(LineMessage message) -> onMessageRecorded(message);
+      case MessageEffect.DeliveryChanged changed ->
+          context
+              .read(state -> state.messages().message(changed.message()))
+              .ifPresent(conflictSender::onRecorded);
       case TermsEffect.InForce _ -> {
         termsChangedListener.run();
         // New terms may have different minima or margins, which changes which notices conflict.

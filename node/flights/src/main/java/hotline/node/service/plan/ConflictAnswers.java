@@ -19,8 +19,8 @@ record ConflictAnswers(
    */
   List<String> unansweredMessageIds(List<ProposedPlan.ConflictPair> conflicts) {
     return conflicts.stream()
-        .flatMap(
-            each -> book.conflictMessages(each.own(), each.other(), each.otherParty()).stream())
+        .flatMap(each ->
+            book.requests().messagesOf(each.own(), each.other(), each.otherParty()).stream())
         .filter(id ->
             views
                 .find(id)

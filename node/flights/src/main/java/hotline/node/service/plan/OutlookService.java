@@ -351,7 +351,8 @@ public final class OutlookService implements OutlookApi {
             .distinct()
             .flatMap(each ->
                 conflictTracker
-                    .conflictMessages(flight.ref(), each.flight(), each.party())
+                    .requests()
+                    .messagesOf(flight.ref(), each.flight(), each.party())
                     .stream())
             .anyMatch(each -> each.toString().equalsIgnoreCase(answers.strip()));
   }

@@ -12,6 +12,7 @@ import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.DangerFacts;
 import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.flight.AircraftChecks;
+import hotline.safetynet.flight.BindingArrangements;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import hotline.traffic.track.Track;
@@ -44,7 +45,8 @@ public final class ReplayedList {
             .toList(),
         net.dangers().stream()
             .filter(each -> each.kind().concernsOneAircraft() && !each.hasEnded())
-            .map(each -> StripService.toView(each, stripOf(each), null, null))
+            .map(each ->
+                StripService.toView(each, stripOf(each), null, null, BindingArrangements.UNKNOWN))
             .toList(),
         UnreliableTrafficViews.of(net.unreliable(), Optional.empty()),
         warnings,

@@ -15,6 +15,7 @@ import hotline.api.view.traffic.TrackEmergency;
 import hotline.line.body.NoticeState;
 import hotline.line.terms.LevelBand;
 import hotline.node.base.Micros;
+import hotline.node.message.ArrangementWording;
 import hotline.node.service.common.AircraftText;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.watch.WatchContext;
@@ -24,7 +25,10 @@ import hotline.node.watch.feed.LiveTraffic;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.danger.AircraftCondition;
 import hotline.safetynet.danger.Danger;
+import hotline.safetynet.danger.DangerKind;
 import hotline.safetynet.flight.AircraftChecks;
+import hotline.safetynet.flight.BindingArrangements;
+import hotline.safetynet.flight.BreachCheck;
 import hotline.safetynet.flight.Deviation;
 import hotline.safetynet.flight.LevelCheck;
 import hotline.safetynet.flight.Strip;
@@ -158,7 +162,8 @@ public final class StripService {
                 each,
                 aircraft,
                 deviations.get(aircraft.number()),
-                net.levels().get(aircraft.number())));
+                net.levels().get(aircraft.number()),
+                context.flights().arrangements()));
       }
     }
     return new StripViews.Attention(
@@ -169,7 +174,8 @@ public final class StripService {
       Danger danger,
       AircraftStrip aircraft,
       @Nullable Deviation deviation,
-      LevelCheck.@Nullable Result levels) {
+      LevelCheck.@Nullable Result levels,
+      BindingArrangements arrangements) {
     AircraftCondition condition = Objects.requireNonNull(danger.facts().condition());
     String detail = condition.detail();
     Concern concern =
@@ -177,6 +183,7 @@ public final class StripService {
           case AIRCRAFT_LOSS -> Concern.LOSS;
           case DEVIATION -> Concern.DEVIATION;
           case OTHER_LEVELS -> Concern.OTHER_LEVELS;
+          case ARRANGEMENT_BREACH -> Concern.ARRANGEMENT_BREACH;
           default ->
               detail.startsWith(AircraftChecks.ADVISORY) ? Concern.ADVISORY : Concern.EMERGENCY;
         };
@@ -189,9 +196,7 @@ public final class StripService {
             ? danger
                 .lossCause()
                 .orElseGet(() -> AircraftChecks.outageCause(loss.source(), loss.sinceUs()))
-            : (concernsFlight || concern == Concern.OTHER_LEVELS) && !detail.isEmpty()
-                ? detail
-                : null;
+            : danger.kind() != DangerKind.EMERGENCY && !detail.isEmpty() ? detail : null;
     return new AircraftDanger(
         concern,
         DangerItems.occurrenceOf(danger).key(),
@@ -201,7 +206,20 @@ public final class StripService {
         concern == Concern.EMERGENCY ? TrackEmergency.valueOf(detail) : null,
         deviation == null ? null : deviation.status().notice().entity().hex(),
         proposal == null ? null : NoticeStatus.valueOf(proposal.name()),
-        describe(concern, aircraft, deviation, levels));
+        concern == Concern.ARRANGEMENT_BREACH && aircraft.state() != StripViews.StripState.NOT_SEEN
+            ? describeBreach(condition, arrangements)
+            : describe(concern, aircraft, deviation, levels));
+  }
+
+  private static Sentence describeBreach(
+      AircraftCondition breach, BindingArrangements arrangements) {
+    return arrangements
+        .find(BreachCheck.arrangementOf(breach))
+        .map(each ->
+            Sentence.of(
+                "todo.aircraft.breach.why",
+                ArrangementWording.instruction(each.arrangement(), each.flight())))
+        .orElseGet(() -> Sentence.of("todo.aircraft.breach.unknown"));
   }
 
   private static Sentence describe(

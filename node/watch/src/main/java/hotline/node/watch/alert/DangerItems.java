@@ -80,7 +80,7 @@ public final class DangerItems {
                       : "traffic:")
               + danger.number()
               + (revision == 1 ? "" : "." + revision);
-      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, OTHER_LEVELS ->
+      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, OTHER_LEVELS, ARRANGEMENT_BREACH ->
           "aircraft-"
               + danger.kind().name().toLowerCase(Locale.ROOT)
               + ":"
@@ -120,7 +120,8 @@ public final class DangerItems {
         switch (danger.kind()) {
           case AREA -> PagingTopic.PROXIMITY;
           case ALERT, REPORTED_ALERT, REPORTED_AREA -> PagingTopic.TRAFFIC;
-          case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, OTHER_LEVELS -> PagingTopic.OFF_PLAN;
+          case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, OTHER_LEVELS, ARRANGEMENT_BREACH ->
+              PagingTopic.OFF_PLAN;
         };
     return todo.findAcknowledgement(TodoItem.occurrenceIdOf(topic, keyOf(danger, revision)));
   }

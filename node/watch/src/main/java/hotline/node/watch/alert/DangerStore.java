@@ -231,7 +231,7 @@ final class DangerStore implements Closeable {
   private static String tableOf(DangerKind kind) {
     return switch (kind) {
       case ALERT, AREA, REPORTED_ALERT, REPORTED_AREA -> "danger";
-      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY -> "aircraft_danger";
+      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, ARRANGEMENT_BREACH -> "aircraft_danger";
       case OTHER_LEVELS -> "level_danger";
     };
   }

@@ -15,6 +15,7 @@ import hotline.node.watch.KnownFlights;
 import hotline.node.watch.KnownLine;
 import hotline.node.watch.WatchContext;
 import hotline.positions.SharingPlan;
+import hotline.safetynet.flight.BindingArrangements;
 import hotline.text.Sentence;
 import java.io.Closeable;
 import java.time.Duration;
@@ -49,6 +50,8 @@ public final class FlightPublisher implements Closeable {
   private final Loop loop;
   private final AtomicBoolean isStarted = new AtomicBoolean();
   private final AtomicBoolean haveNoticesChanged = new AtomicBoolean(true);
+
+  private volatile Supplier<BindingArrangements> arrangements = () -> BindingArrangements.UNKNOWN;
 
   // This object's lock guards the remaining fields.
   private final OwnNoticeCache ownNotices;
@@ -99,6 +102,11 @@ public final class FlightPublisher implements Closeable {
         loop.start();
       }
     }
+  }
+
+  /** Sets the source of the arrangements, which are unknown until then. */
+  public void setArrangements(Supplier<BindingArrangements> source) {
+    arrangements = source;
   }
 
   /** Publishes the flights before it returns, if the publisher has been started. */
@@ -154,7 +162,8 @@ public final class FlightPublisher implements Closeable {
             disclosures.loadedDisclosureCount(),
             possible,
             inMargins,
-            readExpectedPositions()));
+            readExpectedPositions(),
+            arrangements.get()));
     Set<EntityId> offTheirPaths = flightsOffTheirPaths.get();
     if (!offTheirPaths.equals(conflicts.flightsOffTheirPaths())) {
       conflicts.setFlightsOffTheirPaths(offTheirPaths);
