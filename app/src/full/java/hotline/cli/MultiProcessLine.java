@@ -76,7 +76,7 @@ final class MultiProcessLine implements Closeable {
 
   private void agreeOnFirstTerms() {
     runCommand(
-        commandArguments("terms draft --category transit", HOST_PARTY),
+        commandArguments("terms draft --rvsm-approved yes --category transit", HOST_PARTY),
         "--out",
         exchangeFilePath("terms"));
     awaitCondition(() -> recordSize(HOST_PARTY) > 0, "the line is founded");

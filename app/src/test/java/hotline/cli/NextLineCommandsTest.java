@@ -159,7 +159,7 @@ class NextLineCommandsTest {
   private void agreeOnCarriedOverTerms(TwoPartyLine line) {
     Path first = temp.resolve("first.cbor");
     runSuccessfully(
-        "terms draft --data",
+        "terms draft --rvsm-approved yes --data",
         northSuccessorDirectory,
         "--like",
         line.scratchFile("like"),

@@ -76,7 +76,8 @@ final class ThreePartyLine implements AutoCloseable {
     Files.deleteIfExists(path("terms"));
     run(
         "north",
-        "terms draft --category %s --category transit --out".formatted(category),
+        "terms draft --rvsm-approved yes --category %s --category transit --out"
+            .formatted(category),
         path("terms"),
         "--zone",
         Cli.singleArgument("alps=Alps=47.7 N 9.0 E;47.7 N 10.6 E;46.1 N 10.6 E;46.1 N 9.0 E"));

@@ -137,7 +137,7 @@ public final class TwoPartyLine implements AutoCloseable {
    */
   public TwoPartyLine agreeOnFirstTerms() {
     runSuccessfully(
-        "terms draft --category patrol --category transit --data",
+        "terms draft --rvsm-approved yes --category patrol --category transit --data",
         northData,
         "--out",
         scratchFile("terms"),

@@ -13,6 +13,7 @@
       <div>
         <h3>${page.word("agreement.section", section)}</h3>
         @for(var sentence : agreement.sentencesIn(section))<p>${page.localise(sentence)}</p>@endfor
+        @if(section == AgreementText.Section.SEPARATION && agreement.assumesRvsm())<p>${page.text("agreement.with-rvsm")}</p>@endif
         @template.part.details(page, body = @`
           <ul class="lines">@for(var clause : agreement.clausesIn(section))<li>${page.localise(clause)}</li>@endfor</ul>
         `)

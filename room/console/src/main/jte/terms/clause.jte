@@ -17,7 +17,13 @@
 @elseif(!excluded)
   <div class="${wrong.isEmpty() ? "clause" : "clause p2"}" data-shape="${name.equals("area") ? "area" : null}">
     <label for="f-${name}">${page.localise(clause.what())}</label>
-    @if(clause.many())
+    @if(name.equals("rvsm-approved"))
+      !{boolean approved = draft.clauseText(clause).equals("yes");}
+      <select name="c-${name}" id="f-${name}" aria-describedby="h-${name}">
+        <option value="no" selected="${!approved}">${page.text("terms.rvsm.no")}</option>
+        <option value="yes" selected="${approved}">${page.text("terms.rvsm.yes")}</option>
+      </select>
+    @elseif(clause.many())
       <textarea name="c-${name}" id="f-${name}" dir="auto" aria-describedby="h-${name}" aria-invalid="${invalid}"
                 maxlength="15000" rows="${Math.clamp(clause.values().size() + 1, 2, 8)}"
       >${draft.clauseText(clause)}</textarea>
@@ -27,10 +33,12 @@
     @endif
     <div id="h-${name}">
       @for(var error : wrong)<p class="v warn">${AlarmShapes.renderShape("p2")} ${page.localise(error.sentence())}</p>@endfor
-      @if(draft.isChanged(clause) && !clause.values().isEmpty())
+      @if(draft.isChanged(clause) && name.equals("rvsm-approved"))
+        <p class="note">${page.text("terms.before")}: ${page.text(clause.values().contains("yes") ? "terms.rvsm.yes" : "terms.rvsm.no")}</p>
+      @elseif(draft.isChanged(clause) && !clause.values().isEmpty())
         <p translate="no" class="note">${page.text("terms.before")}: ${Format.userText(String.join(", ", clause.values()))}</p>
       @endif
-      <p class="note">${page.localise(clause.form())}</p>
+      @if(!name.equals("rvsm-approved"))<p class="note">${page.localise(clause.form())}</p>@endif
     </div>
   </div>
 @endif

@@ -34,6 +34,7 @@
     <dt>${page.text("terms.minima")}</dt>
     <dd>
       ${page.text("terms.minima.value", Distances.formatSeparation(terms.minimumHorizontalMm()), terms.minimumVerticalFeet())}
+      @for(var high : new AgreementText(terms).minimaWithoutRvsm().stream().toList())<p>${page.localise(high)}</p>@endfor
     </dd>
     <dt>${page.text("terms.zones")}</dt>
     <dd>@for(var zone : terms.places())<p>${zone.title()} (${zone.zone()})</p>@else${page.text("page.none")}@endfor</dd>

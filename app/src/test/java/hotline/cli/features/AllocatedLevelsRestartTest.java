@@ -43,7 +43,7 @@ class AllocatedLevelsRestartTest {
       site.start("east", "south");
       site.run(
           "south",
-          "terms draft --out FOLDER/first.terms --category transit"
+          "terms draft --rvsm-approved yes --out FOLDER/first.terms --category transit"
               + " --zone 'alps=Alps=45 N 6 E;48 N 6 E;48 N 11 E;45 N 11 E'"
               + " --levels-pattern alternate==alps");
       site.run("south", "terms propose FOLDER/first.terms");

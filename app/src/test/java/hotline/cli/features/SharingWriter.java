@@ -139,13 +139,13 @@ final class SharingWriter {
   private void declareConflictWithKey() throws Exception {
     site.run(
         "east",
-        "notice declare --category transit --at '46.9 N 7.5 E' --radius 5NM --floor FL310"
-            + " --ceiling FL320 --start %sT10:00Z --end %sT10:10Z".formatted(day, day));
+        "notice declare --category transit --at '46.9 N 7.5 E' --radius 5NM --floor FL210"
+            + " --ceiling FL220 --start %sT10:00Z --end %sT10:10Z".formatted(day, day));
     site.awaitConfirmedRecord();
     String request =
         """
         {"category": "transit", "label": "KEYED", "volumes": [{"outline": ["46.9 N 7.5 E"],
-          "radius": "5 NM", "floor": "FL310", "ceiling": "FL320",
+          "radius": "5 NM", "floor": "FL210", "ceiling": "FL220",
           "start": "%sT10:00Z", "end": "%sT10:10Z"}]}
         """
             .formatted(day, day);

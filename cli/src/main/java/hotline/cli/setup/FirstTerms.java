@@ -4,6 +4,7 @@ import hotline.line.disclosure.PartyFile;
 import hotline.line.party.PartyTerms;
 import hotline.line.sheet.Sheet;
 import hotline.line.terms.Clauses;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
@@ -32,7 +33,8 @@ public final class FirstTerms {
   /**
    * Returns a sheet for the first terms that copies the clauses of {@code previousTerms}, from
    * another line, but uses the parties' current keys. Observers and witnesses are omitted, because
-   * their keys are new too and they must be named again.
+   * their keys are new too and they must be named again. Like all first terms, they require 2,000
+   * ft above FL290 until the user states otherwise, because older terms never asked.
    */
   public static Sheet sheetCopiedFrom(
       Terms previousTerms, String host, Collection<PartyFile> parties) {
@@ -58,19 +60,21 @@ public final class FirstTerms {
   }
 
   /**
-   * Returns the first terms, with the given categories, zones and points.
+   * Returns the first terms of a line whose aircraft all have RVSM approval, with the given
+   * categories, zones and points.
    *
    * @param zones each in the form {@code name=Title=position;position;position…}
    * @param points each in the form {@code name=Title=position}
    * @throws IllegalArgumentException if a value is invalid; the message is suitable for the user
    */
-  public static Terms draft(
+  public static Terms draftWithRvsm(
       String host,
       Collection<PartyFile> parties,
       List<String> categories,
       List<String> zones,
       List<String> points) {
     return new SheetEditor(defaultSheet(host, parties, categories))
+        .set(NonRvsmZone.FIELD, NonRvsmZone.APPROVED)
         .add("zones", zones)
         .add("points", points)
         .buildTerms(Instant.EPOCH);

@@ -5,6 +5,7 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.GuestFiles;
 import hotline.cli.setup.SheetEditor;
 import hotline.line.sheet.LevelPattern;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.Terms;
 import hotline.line.terms.ZoneFields;
 import hotline.node.service.terms.DraftedLines;
@@ -22,8 +23,16 @@ final class ClauseOptions {
       paramLabel = "NAME=TITLE=POSITION;POSITION;…",
       description =
           "A zone to add, with at least three corners. For minima of its own, append"
-              + " \"=1 NM=500 ft\" or \"=1 NM=500 ft=SFC to FL050\". May be repeated.")
+              + " them and their levels, as in \"=1 NM=500 ft=SFC to FL050\". May be repeated.")
   private List<String> zones = List.of();
+
+  @Option(
+      names = "--rvsm-approved",
+      paramLabel = "yes|no",
+      description =
+          "Whether all the parties' aircraft have RVSM approval. If not, they need 2,000 ft above"
+              + " FL290 (default in the first terms: no).")
+  private @Nullable String rvsmApproved;
 
   @Option(
       names = "--levels",
@@ -91,6 +100,7 @@ final class ClauseOptions {
 
   SheetEditor applyTo(SheetEditor edit) {
     return edit.add("zones", zones)
+        .set(NonRvsmZone.FIELD, rvsmApproved)
         .add(ZoneFields.LEVELS, levels)
         .set(LevelPattern.FIELD, levelsPattern)
         .add("points", points)

@@ -47,6 +47,11 @@ public record AgreedMinima(Minima general, List<Zone> zones, long highVerticalFe
       return floorFeet != NO_FLOOR || ceilingFeet != NO_CEILING;
     }
 
+    /** Returns whether the zone contains every position, so that only its levels limit it. */
+    public boolean isWorldwide() {
+      return cells.equals(Cells.WORLD);
+    }
+
     boolean appliesAtAnyOf(long lowestFeet, long highestFeet) {
       return lowestFeet <= ceilingFeet && highestFeet >= floorFeet;
     }
@@ -117,7 +122,8 @@ public record AgreedMinima(Minima general, List<Zone> zones, long highVerticalFe
     boolean staysInside = false;
     for (int i = 0; i < zones.size(); i++) {
       Zone zone = zones.get(i);
-      if (zone.appliesAtAnyOf(lowestFeet, highestFeet) && zone.cells().contains(position)) {
+      if (zone.appliesAtAnyOf(lowestFeet, highestFeet)
+          && (zone.isWorldwide() || zone.cells().contains(position))) {
         containing.set(i);
         staysInside |= zone.appliesAtAllOf(lowestFeet, highestFeet);
       }

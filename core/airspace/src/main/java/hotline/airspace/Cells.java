@@ -40,6 +40,10 @@ public final class Cells {
    */
   public static final int COVERING_LEAST = 6;
 
+  /** The whole globe, which consists of the six faces of the S2 cube. */
+  public static final Cells WORLD =
+      new Cells(IntStream.range(0, 6).mapToLong(face -> S2CellId.fromFace(face).id()).toArray());
+
   private static final double EARTH_RADIUS_MM = 6_371_010_000.0;
 
   /**

@@ -91,16 +91,25 @@ public final class DeclaredVolume {
    * any of them has a floor or a ceiling.
    */
   private boolean locateAmongZones() {
-    GroundFigure figure = groundFigure();
-    var ground = new CoveringRegion(List.of(figure));
-    var surroundings =
-        new CoveringRegion(
-            List.of(figure.withExtraMargin(agreed.largest().horizontalMm() / 1000.0)));
+    CoveringRegion ground = null;
+    CoveringRegion surroundings = null;
     for (int i = 0; i < agreed.zones().size(); i++) {
-      Cells cells = agreed.zones().get(i).cells();
-      if (cells.meets(surroundings)) {
+      AgreedMinima.Zone zone = agreed.zones().get(i);
+      if (zone.isWorldwide()) {
         nearZones.set(i);
-        enteredZones.set(i, cells.meets(ground));
+        enteredZones.set(i);
+        continue;
+      }
+      if (ground == null || surroundings == null) {
+        GroundFigure figure = groundFigure();
+        ground = new CoveringRegion(List.of(figure));
+        surroundings =
+            new CoveringRegion(
+                List.of(figure.withExtraMargin(agreed.largest().horizontalMm() / 1000.0)));
+      }
+      if (zone.cells().meets(surroundings)) {
+        nearZones.set(i);
+        enteredZones.set(i, zone.cells().meets(ground));
       }
     }
     return nearZones.stream().anyMatch(i -> agreed.zones().get(i).hasLevels());
@@ -138,10 +147,11 @@ public final class DeclaredVolume {
   }
 
   private boolean isCoveredBy(BitSet zones) {
-    return CellSets.cover(
-        zones.stream().mapToObj(i -> agreed.zones().get(i).cells()).toList(),
-        Cells.covering(
-            new CoveringRegion(List.of(groundFigure())), Cells.LEVEL_MAX, COVERING_CELLS_MAX));
+    return zones.stream().anyMatch(i -> agreed.zones().get(i).isWorldwide())
+        || CellSets.cover(
+            zones.stream().mapToObj(i -> agreed.zones().get(i).cells()).toList(),
+            Cells.covering(
+                new CoveringRegion(List.of(groundFigure())), Cells.LEVEL_MAX, COVERING_CELLS_MAX));
   }
 
   /** Returns whether a change of level can take the aircraft into or out of a zone's minima. */
@@ -195,13 +205,25 @@ public final class DeclaredVolume {
   }
 
   /**
-   * Returns the largest minima that can apply between this volume and any other. Nearby zones count
-   * whatever their levels, so the result also holds after a descent.
+   * Returns the largest minima that can apply between this volume and any other, also after a
+   * descent. The horizontal minimum holds at every level. The vertical one omits the zones that
+   * begin too far above the volume, so that they do not widen the enquiries of a low flight.
    *
    * @param climbFeet by how much this volume may be raised
    */
   public Minima largestMinima(long climbFeet) {
-    return agreed.combine(nearZones, true, isNearHighAfter(climbFeet)).minima();
+    boolean isNearHigh = isNearHighAfter(climbFeet);
+    Minima ofAll = agreed.combine(nearZones, true, isNearHigh).minima();
+    if (!nearsZoneWithLevels) {
+      return ofAll;
+    }
+    long highestFeet = topFeet + climbFeet + agreed.largest().verticalFeet();
+    BitSet reached = new BitSet();
+    nearZones.stream()
+        .filter(i -> agreed.zones().get(i).floorFeet() <= highestFeet)
+        .forEach(reached::set);
+    long verticalFeet = agreed.combine(reached, true, isNearHigh).minima().verticalFeet();
+    return new Minima(ofAll.horizontalMm(), verticalFeet, ofAll.datumMarginFeet());
   }
 
   /** Returns the airspace that this volume occupies under the given minima. */

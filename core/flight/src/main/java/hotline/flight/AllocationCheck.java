@@ -1,6 +1,7 @@
 package hotline.flight;
 
 import hotline.airspace.Datum;
+import hotline.airspace.LevelTable;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.LevelAllocation.Share;
 import hotline.planner.CruisingLevel;
@@ -47,7 +48,12 @@ public final class AllocationCheck {
 
   /** All parts of the flight with the same heights and direction, and the shares that they meet. */
   private record Leg(
-      Heights heights, Direction direction, boolean isStay, List<Share> own, List<Share> others) {
+      Heights heights,
+      Direction direction,
+      boolean isStay,
+      LevelTable table,
+      List<Share> own,
+      List<Share> others) {
     List<Share> overlappedAfter(long feet) {
       return others.stream()
           .filter(each -> each.overlaps(heights.floor() + feet, heights.ceiling() + feet))
@@ -88,7 +94,8 @@ public final class AllocationCheck {
     /** Returns whether the leg is then at a cruising level for its direction. Any band is. */
     boolean suitsDirectionAfter(long feet) {
       var level = new CruisingLevel(heights.floor(), direction);
-      return !isSingleLevel() || (level.existsAfter(feet) && !level.isOpposedAfter(feet));
+      return !isSingleLevel()
+          || (level.existsAfter(feet, table) && !level.isOpposedAfter(feet, table));
     }
 
     boolean isAtOwnLevelAfter(long feet) {
@@ -128,7 +135,12 @@ public final class AllocationCheck {
     record Key(Heights heights, Direction direction, boolean isStay) {}
     Map<Key, Set<Share>> sharesByLeg = new LinkedHashMap<>();
     boolean isKnown = true;
-    for (LevelParts.Part part : LevelParts.of(route, fromUs)) {
+    List<LevelParts.Part> parts = LevelParts.of(route, fromUs);
+    LevelTable table =
+        LevelTable.of(
+            allocation.minima(),
+            cells -> parts.stream().anyMatch(each -> each.meets().test(cells)));
+    for (LevelParts.Part part : parts) {
       List<Share> met =
           allocation.shares().stream().filter(each -> part.meets().test(each.cells())).toList();
       if (part.heights().datum() == Datum.STANDARD_PRESSURE) {
@@ -148,6 +160,7 @@ public final class AllocationCheck {
                     each.getKey().heights(),
                     each.getKey().direction(),
                     each.getKey().isStay(),
+                    table,
                     each.getValue().stream().filter(share -> share.party().equals(party)).toList(),
                     each.getValue().stream()
                         .filter(share -> !share.party().equals(party))

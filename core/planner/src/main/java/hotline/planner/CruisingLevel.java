@@ -3,6 +3,7 @@ package hotline.planner;
 import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
+import hotline.airspace.LevelTable;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import java.util.ArrayDeque;
@@ -16,11 +17,10 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * The level of a leg that is flown at one flight level, and the levels that it can be given
- * instead. These follow the table of cruising levels in ICAO Annex 2, with true tracks in place of
- * magnetic ones.
+ * The level of a leg that is flown at one flight level or altitude, and the levels that it can be
+ * given instead. These follow a {@link LevelTable}, with true tracks in place of magnetic ones.
  *
- * @param feet the level without altimeter jitter
+ * @param feet the flight level without altimeter jitter, or the altitude above sea level
  */
 public record CruisingLevel(long feet, Direction direction) {
   private static final long JITTER_FEET = 100;
@@ -29,9 +29,6 @@ public record CruisingLevel(long feet, Direction direction) {
 
   /** The level below which visual flights cruise at half levels, such as FL055. */
   private static final long HALF_LEVELS_BELOW_FEET = 20_000;
-
-  /** The level above which cruising levels are 2,000 ft apart. */
-  private static final long RVSM_CEILING_FEET = 41_000;
 
   /** The minimum duration of one leg of a path. */
   private static final long LEG_DURATION_MIN_US = 60_000_000;
@@ -64,10 +61,14 @@ public record CruisingLevel(long feet, Direction direction) {
    * only if it keeps one level, because the pieces of a recorded climb are not legs.
    */
   static List<CruisingLevel> of(OwnFlight<?> flight, long stepFeet) {
+    return areReachedBy(stepFeet)
+        ? Stream.concat(flightLevelsOf(flight).stream(), flight.constraints().altitudes().stream())
+            .toList()
+        : List.of();
+  }
+
+  private static List<CruisingLevel> flightLevelsOf(OwnFlight<?> flight) {
     Rebuilder rebuilder = flight.rebuilder();
-    if (!areReachedBy(stepFeet)) {
-      return List.of();
-    }
     if (rebuilder != null) {
       return rebuilder.cruisingLevels();
     }
@@ -156,7 +157,7 @@ public record CruisingLevel(long feet, Direction direction) {
   }
 
   /** Returns whether whole steps of the given size lead from one cruising level to another. */
-  static boolean areReachedBy(long stepFeet) {
+  private static boolean areReachedBy(long stepFeet) {
     return LEVEL_FEET % stepFeet == 0 || stepFeet % LEVEL_FEET == 0;
   }
 
@@ -190,27 +191,14 @@ public record CruisingLevel(long feet, Direction direction) {
    * Returns whether a change of level ends at a cruising level. From an instrument level, that is
    * never a visual one.
    */
-  public boolean existsAfter(long changeFeet) {
+  public boolean existsAfter(long changeFeet, LevelTable table) {
     long level = feet + changeFeet;
-    if (level > RVSM_CEILING_FEET) {
-      return (level - RVSM_CEILING_FEET) % (2 * LEVEL_FEET) == 0;
-    }
     boolean mayBeVisual = feet % LEVEL_FEET != 0 && level < HALF_LEVELS_BELOW_FEET;
-    return level % (mayBeVisual ? HALF_LEVEL_FEET : LEVEL_FEET) == 0;
-  }
-
-  /** Returns whether a move gives a leg a new level that is meant for the opposite direction. */
-  static boolean isAnyOpposedAfter(List<CruisingLevel> legs, Displacement move) {
-    return move.feet() != 0 && legs.stream().anyMatch(each -> each.isOpposedAfter(move.feet()));
+    return mayBeVisual ? level % HALF_LEVEL_FEET == 0 : table.contains(level);
   }
 
   /** Returns whether a change of level ends at a level for the opposite direction. */
-  public boolean isOpposedAfter(long changeFeet) {
-    long level = feet + changeFeet;
-    boolean isEastbound =
-        level > RVSM_CEILING_FEET
-            ? (level - RVSM_CEILING_FEET) % (4 * LEVEL_FEET) == 0
-            : level / LEVEL_FEET % 2 != 0;
-    return direction == (isEastbound ? Direction.WEST : Direction.EAST);
+  public boolean isOpposedAfter(long changeFeet, LevelTable table) {
+    return direction == (table.isEastbound(feet + changeFeet) ? Direction.WEST : Direction.EAST);
   }
 }

@@ -1,5 +1,6 @@
 package hotline.planner;
 
+import java.util.List;
 import java.util.OptionalLong;
 
 /**
@@ -12,15 +13,15 @@ import java.util.OptionalLong;
  *     time leaves a gap to other flights, and own flights keep their {@link OwnFlightMargins}
  * @param airborneAtUs if the flight is airborne, the time at which it is at its current level. Its
  *     {@link LevelChange} must then be clear of all other flights
- * @param wholeThousandsOnly whether the level may change only by whole thousands of feet, provided
- *     that the step of the moves leads to them
+ * @param altitudes the legs that were entered at one altitude above sea level. The volumes do not
+ *     show them, because an altitude is converted to a band
  */
 public record MoveConstraints(
     long descentMaxFeet,
     long climbMaxFeet,
     boolean usableMovesOnly,
     OptionalLong airborneAtUs,
-    boolean wholeThousandsOnly) {
+    List<CruisingLevel> altitudes) {
   /** The value of a limit that does not apply. */
   public static final long UNLIMITED_FEET = Long.MAX_VALUE;
 
@@ -28,9 +29,9 @@ public record MoveConstraints(
   public static final MoveConstraints NONE =
       new MoveConstraints(UNLIMITED_FEET, UNLIMITED_FEET, false, OptionalLong.empty());
 
-  /** Creates constraints that do not restrict a change of level to whole thousands of feet. */
+  /** Creates constraints for a flight without a leg at an altitude. */
   public MoveConstraints(
       long descentMaxFeet, long climbMaxFeet, boolean usableMovesOnly, OptionalLong airborneAtUs) {
-    this(descentMaxFeet, climbMaxFeet, usableMovesOnly, airborneAtUs, false);
+    this(descentMaxFeet, climbMaxFeet, usableMovesOnly, airborneAtUs, List.of());
   }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 /**
  * The rules and the cost of one own flight's moves, without regard to other flights.
  *
- * @param cruisingLevels the levels of the legs that must end at a cruising level
+ * @param cruisingLegs the legs that must end at a cruising level
  */
 record MoveRules(
     OwnFlight<?> flight,
     OwnGeometry geometry,
     MoveLimits limits,
     long nowUs,
-    List<CruisingLevel> cruisingLevels) {
+    CruisingLegs cruisingLegs) {
   static final int MOVE_COST_MAX = 999;
 
   private static final int BASE_MOVE_COST = 10;
@@ -42,8 +42,8 @@ record MoveRules(
         limits,
         nowUs,
         flight.constraints().usableMovesOnly()
-            ? CruisingLevel.of(flight, limits.stepFeet())
-            : List.of());
+            ? CruisingLegs.of(flight, limits.stepFeet(), geometry.minima())
+            : CruisingLegs.NONE);
   }
 
   /** Returns the first rule that a move breaks, in the order of {@link Obstacle}. */
@@ -98,7 +98,7 @@ record MoveRules(
   }
 
   boolean endsAtOpposedLevel(Displacement move) {
-    return CruisingLevel.isAnyOpposedAfter(cruisingLevels, move);
+    return cruisingLegs.isAnyOpposedAfter(move);
   }
 
   private boolean isUnderWay() {
@@ -109,10 +109,7 @@ record MoveRules(
     if (!isTotalOffsetWithinLimit(flight.offset().feet(), move.feet(), limits.limitFeet())
         || move.feet() > flight.constraints().climbMaxFeet()
         || move.feet() < -flight.constraints().descentMaxFeet()
-        || (flight.constraints().wholeThousandsOnly()
-            && CruisingLevel.areReachedBy(limits.stepFeet())
-            && move.feet() % LEVEL_SPACING_FEET != 0)
-        || !cruisingLevels.stream().allMatch(level -> level.existsAfter(move.feet()))) {
+        || !cruisingLegs.existAfter(move.feet())) {
       return false;
     }
     Rebuilder rebuilder = flight.rebuilder();

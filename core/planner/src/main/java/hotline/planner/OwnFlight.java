@@ -91,7 +91,7 @@ public record OwnFlight<K>(
             feet > 0 ? feet - 1 : constraints.climbMaxFeet(),
             constraints.usableMovesOnly(),
             constraints.airborneAtUs(),
-            constraints.wholeThousandsOnly()),
+            constraints.altitudes()),
         rebuilder);
   }
 

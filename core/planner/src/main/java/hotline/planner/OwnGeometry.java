@@ -52,6 +52,10 @@ final class OwnGeometry {
     return shape.volumes();
   }
 
+  AgreedMinima minima() {
+    return minima;
+  }
+
   FlightGeometry flown() {
     return flown;
   }

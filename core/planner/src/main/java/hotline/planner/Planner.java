@@ -134,6 +134,23 @@ public final class Planner {
   }
 
   /**
+   * Returns whether a change of level takes each leg of an own flight to a cruising level for its
+   * direction.
+   *
+   * @throws IllegalArgumentException if {@code flight} is not an own flight
+   */
+  public static <K> boolean endsAtCruisingLevels(
+      PlanningProblem<K> problem, K flight, Displacement move) {
+    CruisingLegs legs = cruisingLegsOf(problem, flight);
+    return legs.existAfter(move.feet()) && !legs.isAnyOpposedAfter(move);
+  }
+
+  private static <K> CruisingLegs cruisingLegsOf(PlanningProblem<K> problem, K flight) {
+    OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
+    return CruisingLegs.of(own, problem.limits().stepFeet(), problem.minima());
+  }
+
+  /**
    * Returns whether a move gives a leg of an own flight a level for the opposite direction. The
    * planner proposes such a move only as a last resort, and the officer must be told.
    *
@@ -141,8 +158,6 @@ public final class Planner {
    */
   public static <K> boolean endsAtOpposedLevel(
       PlanningProblem<K> problem, K flight, Displacement move) {
-    OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
-    return CruisingLevel.isAnyOpposedAfter(
-        CruisingLevel.of(own, problem.limits().stepFeet()), move);
+    return cruisingLegsOf(problem, flight).isAnyOpposedAfter(move);
   }
 }

@@ -22,7 +22,7 @@ class FlyableMovesMutantsTest {
           MoveClearance#leavesNoGap | return false | FlyableMovesTest#moveInTimeLeavesAGapBetweenBlocks
           CruisingLevel#existsAfter | return true | FlyableMovesTest#levelThatDoesNotExistIsRejected
           CruisingLevel#isOpposedAfter | return false | FlyableMovesTest#levelFlightEndsAtACruisingLevelForItsDirection
-          CruisingLevel#isAnyOpposedAfter | return false | FlyableMovesTest#levelForTheOppositeDirectionIsTheLastResort
+          CruisingLegs#isAnyOpposedAfter | return false | FlyableMovesTest#levelForTheOppositeDirectionIsTheLastResort
           OwnFlightMargins#revise | return false | FlyableMovesTest#moveLeavesTimeToAnOwnFlightUnlessNoOtherMoveResolvesTheConflict
           PathSpacing#requireLargestSpacingKept | return nothing | FlyableMovesTest#ownFlightsOneLevelApartShareALevelOnlyAtTheFullHorizontalMinimum
           """)

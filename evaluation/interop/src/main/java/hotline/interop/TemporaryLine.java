@@ -84,7 +84,7 @@ final class TemporaryLine {
   }
 
   private Terms termsWith(PartyFile... others) {
-    return FirstTerms.draft(
+    return FirstTerms.draftWithRvsm(
         host.party(),
         Stream.concat(Stream.of(host), Stream.of(others)).toList(),
         List.of("test"),

@@ -175,7 +175,8 @@ class UrgentVectorsTest {
                 CborArray.of(CborValue.of(northFile), CborValue.of(southFile)))
             .encode());
     Terms terms =
-        FirstTerms.draft("north", List.of(north, south), List.of("patrol"), List.of(), List.of());
+        FirstTerms.draftWithRvsm(
+            "north", List.of(north, south), List.of("patrol"), List.of(), List.of());
     addFile("terms", "terms", terms.encode());
     Body begin = new ChainBody.Begin(List.of(), Optional.empty());
     Statement first = sign("south root", Lane.ROUTINE, null, Kind.BEGIN, begin.content());

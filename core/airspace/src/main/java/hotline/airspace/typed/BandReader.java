@@ -152,6 +152,16 @@ public record BandReader(InputReader input, @Nullable EarthSurface surface, long
     return VerticalLimit.read(height).datum().isPresent();
   }
 
+  /** Returns an altitude above sea level in whole feet, or empty for any other height. */
+  public static Optional<Long> altitudeFeet(String height) {
+    VerticalLimit limit = VerticalLimit.read(height);
+    long feet = limit.toDatumUnits(Datum.STANDARD_PRESSURE, RoundingMode.FLOOR);
+    return limit.reference() == Reference.SEA
+            && feet == limit.toDatumUnits(Datum.STANDARD_PRESSURE, RoundingMode.CEILING)
+        ? Optional.of(feet)
+        : Optional.empty();
+  }
+
   /** Returns an AMSL or AGL height that is higher by the given distance, in the same reference. */
   public static String raise(String height, long feet) {
     VerticalLimit limit = VerticalLimit.read(height).plusFeet(feet);

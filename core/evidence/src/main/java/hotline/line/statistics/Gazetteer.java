@@ -43,7 +43,7 @@ final class Gazetteer {
 
   Gazetteer(Terms terms) {
     this.terms = terms;
-    zones = terms.zones().stream().filter(zone -> !LevelAllocation.isAllocation(zone)).toList();
+    zones = terms.regions().stream().filter(zone -> !LevelAllocation.isAllocation(zone)).toList();
   }
 
   /**

@@ -1,10 +1,13 @@
 package hotline.line.sheet;
 
-import hotline.airspace.AgreedMinima;
+import hotline.airspace.Cells;
+import hotline.airspace.LevelTable;
+import hotline.line.terms.Area;
 import hotline.line.terms.LevelBand;
 import hotline.line.terms.Planning;
 import hotline.line.terms.SheetText;
 import hotline.line.terms.Terms;
+import hotline.line.terms.Zone;
 import hotline.line.terms.ZoneFields;
 import hotline.text.BadInput;
 import java.util.ArrayList;
@@ -59,10 +62,7 @@ public enum LevelPattern {
     }
     List<String> parties = terms.partyNames();
     long gapFt = Math.max(GAP_MIN_FT, terms.minima().largest().verticalFeet());
-    List<LevelBand> bands = pattern.divide(cruisingLevels(range.getFirst()), parties.size(), gapFt);
-    if (bands.size() < parties.size()) {
-      throw new BadInput("levels.error.range", range.getFirst().toString());
-    }
+
     String region = ZoneFields.regionOf(text);
     String name =
         terms.zones().stream()
@@ -70,6 +70,11 @@ public enum LevelPattern {
             .map(zone -> zone.zone())
             .findFirst()
             .orElse(region);
+    List<Integer> levels = cruisingLevels(range.getFirst(), tableIn(name, terms));
+    List<LevelBand> bands = pattern.divide(levels, parties.size(), gapFt);
+    if (bands.size() < parties.size()) {
+      throw new BadInput("levels.error.range", range.getFirst().toString());
+    }
     List<String> proposedRows = new ArrayList<>(rows);
     proposedRows.removeIf(row -> List.of(region, name).contains(ZoneFields.regionOf(row)));
     for (int i = 0; i < parties.size(); i++) {
@@ -90,11 +95,21 @@ public enum LevelPattern {
     return proposed;
   }
 
+  /** Returns the table of cruising levels in a zone, or else in the area of the terms. */
+  private static LevelTable tableIn(String zone, Terms terms) {
+    Cells region =
+        terms
+            .zone(zone)
+            .map(Zone::cells)
+            .or(() -> terms.area().map(Area::cells))
+            .orElse(Cells.WORLD);
+    return LevelTable.of(terms.minima(), region::meets);
+  }
+
   /** Returns the levels for instrument flights, whose directions alternate. */
-  private static List<Integer> cruisingLevels(LevelBand range) {
-    int high = AgreedMinima.HIGH_LEVELS_ABOVE_FEET / 100;
+  private static List<Integer> cruisingLevels(LevelBand range, LevelTable table) {
     return IntStream.rangeClosed(range.lowest(), range.highest())
-        .filter(level -> level <= high ? level % 10 == 0 : (level - high) % 20 == 0)
+        .filter(level -> table.contains(100L * level))
         .boxed()
         .toList();
   }

@@ -4,6 +4,7 @@ import hotline.line.base.Require;
 import hotline.line.party.PartyTerms;
 import hotline.line.terms.LevelAllocation;
 import hotline.line.terms.Membership;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.SheetValues;
 import hotline.line.terms.Terms;
@@ -37,9 +38,12 @@ public final class Sheet {
         .forEach(clause -> fields.put(clause.name(), clause));
   }
 
-  /** Returns a sheet for the first terms of a line, with the given initial values. */
+  /**
+   * Returns a sheet for the first terms of a line, with the given initial values. They have the
+   * {@link NonRvsmZone} until the user states that all the parties' aircraft are approved.
+   */
   public static Sheet forFirstTerms(Terms terms) {
-    return new Sheet(terms);
+    return new Sheet(NonRvsmZone.addTo(terms));
   }
 
   /**

@@ -83,9 +83,9 @@ public final class Scopes {
       return Optional.of(
           Refusals.UNKNOWN_ZONE.refuse(
               zone.get(),
-              terms.zones().isEmpty()
+              terms.regions().isEmpty()
                   ? Sentence.of("refused.no-zones")
-                  : String.join(", ", terms.zones().stream().map(Zone::zone).toList())));
+                  : String.join(", ", terms.regions().stream().map(Zone::zone).toList())));
     }
     return Optional.empty();
   }

@@ -216,7 +216,11 @@ public final class Clause<T> {
    * change take their values from {@code previousTerms}.
    */
   public void readFromSheet(SheetValues values, Terms previousTerms, TermsDraft draft) {
-    draft.set(this, sheetBinding.reader().read(this, previousTerms, values));
+    draft.set(this, enteredValue(values, previousTerms));
+  }
+
+  T enteredValue(SheetValues values, Terms previousTerms) {
+    return sheetBinding.reader().read(this, previousTerms, values);
   }
 
   static Sentence heading(String name, Object... values) {

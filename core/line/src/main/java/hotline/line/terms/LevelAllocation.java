@@ -29,7 +29,9 @@ import java.util.stream.Stream;
  */
 public final class LevelAllocation {
   /** The allocation of terms in which all levels are shared. */
-  public static final LevelAllocation NONE = new LevelAllocation(List.of(), List.of(), List.of());
+  public static final LevelAllocation NONE =
+      new LevelAllocation(
+          List.of(), List.of(), List.of(), TermsDefaults.SEPARATION.minimaWith(List.of()));
 
   private static final Pattern TITLE = Pattern.compile("Levels ([a-z0-9-]+): (FL.*)");
   private static final Pattern BAND = Pattern.compile("FL([0-9]{3})(?:-([0-9]{3}))?");
@@ -74,8 +76,11 @@ public final class LevelAllocation {
   private final List<Share> stated;
   private final List<Share> shares;
   private final List<Sentence> problems;
+  private final AgreedMinima minima;
 
-  private LevelAllocation(List<Share> stated, List<Share> shares, List<Sentence> problems) {
+  private LevelAllocation(
+      List<Share> stated, List<Share> shares, List<Sentence> problems, AgreedMinima minima) {
+    this.minima = minima;
     this.stated = List.copyOf(stated);
     this.shares = List.copyOf(shares);
     this.problems = List.copyOf(problems);
@@ -105,7 +110,8 @@ public final class LevelAllocation {
         problems.add(Sentence.of("levels.problem.party", share.party()));
       }
     }
-    return new LevelAllocation(stated, separated(ofParties, terms.minima(), problems), problems);
+    AgreedMinima minima = terms.minima();
+    return new LevelAllocation(stated, separated(ofParties, minima, problems), problems, minima);
   }
 
   /** Returns whether the zone states an allocation, and is therefore not a place of its own. */
@@ -266,6 +272,11 @@ public final class LevelAllocation {
    */
   public List<Sentence> findCautions(AgreedMinima minima) {
     return NeighbouringShares.findTooClose(shares, minima);
+  }
+
+  /** Returns the minima of the terms that state this allocation. */
+  public AgreedMinima minima() {
+    return minima;
   }
 
   /** Returns whether all levels are shared. */

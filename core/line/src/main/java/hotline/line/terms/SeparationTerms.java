@@ -105,6 +105,7 @@ public record SeparationTerms(
     for (Zone zone : zones) {
       ZoneMinima own = zone.minima();
       if (own != null) {
+        own = NonRvsmZone.is(zone) ? NonRvsmZone.minimaOf(own, this) : own;
         Optional<ZoneLevels> levels = Optional.ofNullable(own.levels());
         withMinima.add(
             new AgreedMinima.Zone(

@@ -86,6 +86,13 @@ public final class SheetValues {
     return all;
   }
 
+  /** Returns the text of each value of a field, or nothing if the field is unchanged. */
+  List<String> enteredTexts(String fieldName) {
+    return changedFieldNames.contains(fieldName)
+        ? enteredValues.getOrDefault(fieldName, List.of())
+        : List.of();
+  }
+
   /** Returns the values of a list field as plain strings. */
   public List<String> stringValues(String fieldName, List<String> previousValue) {
     return listValues(fieldName, previousValue, word -> word, word -> word);

@@ -220,6 +220,11 @@ public final class Terms {
     return get(Zone.CLAUSE);
   }
 
+  /** Returns the zones that are regions on the map, which are all but the {@link NonRvsmZone}. */
+  public List<Zone> regions() {
+    return zones().stream().filter(zone -> !NonRvsmZone.is(zone)).toList();
+  }
+
   public List<ReferencePoint> referencePoints() {
     return get(ReferencePoint.CLAUSE);
   }

@@ -21,7 +21,10 @@ public final class TermsDefaults {
 
   private TermsDefaults() {}
 
-  /** Returns the first terms of a line, with defaults for all clauses that are not given. */
+  /**
+   * Returns first terms with exactly the given zones, and with defaults for all clauses that are
+   * not given. Users draft them on a sheet, which adds the {@link NonRvsmZone}.
+   */
   public static Terms firstTerms(
       String host,
       List<PartyTerms> parties,

@@ -13,6 +13,7 @@ import hotline.line.base.Require;
 import hotline.line.body.Kind;
 import hotline.record.cbor.Codec;
 import hotline.record.cbor.RecordCodec;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +51,8 @@ public record Zone(
 
   public static final Clause<List<Zone>> CLAUSE =
       Clause.ofItems(11, "zones", CODEC, 64, ZoneFields.BINDING, Zone::zone, Zone::describe)
+          .withParagraphs(
+              (zones, terms) -> zones.stream().map(each -> each.toParagraph(terms)).toList())
           .withAffectedKinds(
               Kind.STATUS, Kind.OFFER, Kind.OFFER_ACCEPT, Kind.NOTICE, Kind.NOTICE_STATE);
 
@@ -62,6 +65,12 @@ public record Zone(
     outline = List.copyOf(outline);
     Require.nonBlankTitle(title);
     Area.validateShape(cells, outline);
+  }
+
+  private Clause.Paragraph toParagraph(Terms terms) {
+    return minima != null && NonRvsmZone.is(this)
+        ? NonRvsmZone.toParagraph(minima, terms)
+        : new Clause.Paragraph(0, Clause.heading("zones", zone), describe());
   }
 
   private Sentence describe() {
@@ -88,6 +97,19 @@ public record Zone(
         .findFirst()
         .map(Zone::cells)
         .orElseGet(() -> Area.coverWithCells(outline, OUTLINE_COVER_CELLS_MAX));
+  }
+
+  /**
+   * Refuses an entered zone that has smaller minima than the general ones, and omits their levels.
+   * Minima for helicopters would otherwise apply to the jets above them.
+   */
+  void requireLevelsIfSmaller(String text, SeparationTerms general) {
+    if (minima != null
+        && SheetText.splitAtEqualsSigns(text, 3, SHEET_SYNTAX).length == 5
+        && (minima.horizontalMm() < general.horizontalMm()
+            || minima.verticalFt() < general.verticalFt())) {
+      throw new BadInput("clause.error.in", text, Sentence.of("clause.error.zone-no-levels"));
+    }
   }
 
   /** Parses a zone from the text that a user entered. */

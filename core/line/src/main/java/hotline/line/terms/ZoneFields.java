@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The two fields in which the clause of the zones is edited. {@code zones} has the places, and
- * {@code levels} has one row for each party and region of the {@link LevelAllocation}. A row refers
- * to the area or to a zone, and follows it when it is changed.
+ * The fields in which the clause of the zones is edited. {@code zones} has the places, and {@code
+ * levels} has one row for each party and region of the {@link LevelAllocation}. A row refers to the
+ * area or to a zone, and follows it when it is changed. A third field adds or removes the {@link
+ * NonRvsmZone}.
  */
 public final class ZoneFields {
   /** The name of the field with the allocation. */
@@ -49,11 +50,12 @@ public final class ZoneFields {
             Clause.label(LEVELS),
             Sentence.of("clause.form.levels", LEVELS_SYNTAX),
             true,
-            rowsOf(terms)));
+            rowsOf(terms)),
+        NonRvsmZone.toField(clause, terms));
   }
 
   private static List<Zone> placesOf(Terms terms) {
-    return terms.zones().stream().filter(zone -> !LevelAllocation.isAllocation(zone)).toList();
+    return terms.regions().stream().filter(zone -> !LevelAllocation.isAllocation(zone)).toList();
   }
 
   private static List<String> rowsOf(Terms terms) {
@@ -95,12 +97,28 @@ public final class ZoneFields {
   }
 
   private static List<Zone> read(Clause<List<Zone>> clause, Terms previous, SheetValues values) {
+    SeparationTerms general = SeparationTerms.CLAUSE.enteredValue(values, previous);
+    List<Zone> regions =
+        readRegions(readPlaces(clause, previous, values, general), previous, values);
+    return NonRvsmZone.isWanted(values, previous) ? NonRvsmZone.before(regions, general) : regions;
+  }
+
+  private static List<Zone> readPlaces(
+      Clause<?> clause, Terms previous, SheetValues values, SeparationTerms general) {
+    List<Zone> agreed = placesOf(previous);
     List<Zone> places =
         values.listValues(
-            clause.name(),
-            placesOf(previous),
-            Zone::toSheetText,
-            text -> Zone.parse(text, previous));
+            clause.name(), agreed, Zone::toSheetText, text -> Zone.parse(text, previous));
+    List<String> texts = values.enteredTexts(clause.name());
+    for (int i = 0; i < texts.size(); i++) {
+      if (!agreed.contains(places.get(i))) {
+        places.get(i).requireLevelsIfSmaller(texts.get(i), general);
+      }
+    }
+    return places;
+  }
+
+  private static List<Zone> readRegions(List<Zone> places, Terms previous, SheetValues values) {
     List<String> rows = values.stringValues(LEVELS, rowsOf(previous));
     Optional<Area> area =
         rows.isEmpty() ? Optional.empty() : Area.parseEnteredArea(Area.CLAUSE, previous, values);
@@ -151,8 +169,8 @@ public final class ZoneFields {
     }
     if (wanted.isEmpty()
         && places.equals(placesOf(previous))
-        && zones.size() == previous.zones().size()) {
-      return previous.zones();
+        && zones.size() == previous.regions().size()) {
+      return previous.regions();
     }
     for (var each : wanted.entrySet()) {
       Holder holder = each.getKey();

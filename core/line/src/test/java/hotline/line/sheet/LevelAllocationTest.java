@@ -39,7 +39,7 @@ class LevelAllocationTest {
   }
 
   private static SheetResult attempt(Terms terms, String field, String... values) {
-    return Sheet.forFirstTerms(terms).buildTerms(Map.of(field, List.of(values)), 0);
+    return Sheet.forNextTerms(terms).buildTerms(Map.of(field, List.of(values)), 0);
   }
 
   private static Terms edit(Terms terms, String field, String... values) {
@@ -53,7 +53,7 @@ class LevelAllocationTest {
   }
 
   private static List<String> rowsOf(Terms terms) {
-    return Sheet.forFirstTerms(terms).clause("levels").orElseThrow().values();
+    return Sheet.forNextTerms(terms).clause("levels").orElseThrow().values();
   }
 
   /** Adds zones without the checks of a draft, as another release may. */
@@ -71,7 +71,7 @@ class LevelAllocationTest {
     Terms terms = edit(BASE, "levels", "north = fl360 to FL370, FL300–310 = East");
     assertThat(terms.zones().getLast().title()).isEqualTo("Levels north: FL300-310 FL360-370");
     assertThat(rowsOf(terms)).containsExactly("north = FL300-310 FL360-370 = east");
-    assertThat(Sheet.forFirstTerms(terms).clause("zones").orElseThrow().values()).hasSize(2);
+    assertThat(Sheet.forNextTerms(terms).clause("zones").orElseThrow().values()).hasSize(2);
     LevelAllocation allocation = LevelAllocation.of(terms);
     assertThat(allocation.ownerAt(IN_EAST, 31_000)).contains("north");
     assertThat(allocation.ownerAt(IN_EAST, 32_000)).isEmpty();
@@ -85,7 +85,7 @@ class LevelAllocationTest {
     assertThat(LevelAllocation.of(moved).ownerAt(Position.ofDegrees(40.8, 9.2), 30_000))
         .contains("north");
     assertThat(errorOf(terms, "zones", WEST)).contains("not a zone of this draft");
-    assertThat(edit(terms, "levels")).isEqualTo(BASE);
+    assertThat(edit(terms, "levels").zones()).isEqualTo(BASE.zones());
   }
 
   @Test

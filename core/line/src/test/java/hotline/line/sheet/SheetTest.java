@@ -3,6 +3,7 @@ package hotline.line.sheet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.terms.Area;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.SheetClause;
 import hotline.line.terms.SheetText;
 import hotline.line.terms.Terms;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.Test;
  */
 class SheetTest {
   private static final long NOW_US = 1_795_000_000_000_000L;
-  private static final Sheet SAMPLE_SHEET =
-      Sheet.forFirstTerms(TermsSamples.TERMS_WITH_EVERY_CLAUSE);
+  private static final Terms SAMPLE_TERMS = NonRvsmZone.addTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE);
+  private static final Sheet SAMPLE_SHEET = Sheet.forFirstTerms(SAMPLE_TERMS);
   private static final String NEW_PUBLIC_KEY_TEXT =
       SheetText.formatKey(TermsSamples.publicKey("new"));
 
@@ -78,6 +79,7 @@ class SheetTest {
     all.put("categories", List.of("transit", "survey"));
     all.put("zones", List.of("east = The far east = 46 N 8 E; 46 N 9 E; 47 N 9 E"));
     all.put("levels", List.of("north = FL300-310"));
+    all.put("rvsm-approved", List.of("yes"));
     all.put("points", List.of("alpha = Point alpha = N 46 30.0 E 008 00.0"));
     all.put("while-suspended", clauseValuesWithAddition("while-suspended", "NOTICE"));
     all.put("notice-volumes", List.of("100"));
@@ -144,6 +146,7 @@ class SheetTest {
     all.put("categories", List.of("", "Categories of activity: give 1 to"));
     all.put("zones", List.of("east = East = 46 N 8 E; 46 N 9 E", "“east = East"));
     all.put("levels", List.of("north = FL310-300", "Write the lower level first"));
+    all.put("rvsm-approved", List.of("maybe", "yes, no"));
     all.put("points", List.of("alpha = 46 N 8 E", "as NAME = TITLE = POSITION"));
     all.put("while-suspended", List.of("STOP", "remain allowed during every suspension"));
     all.put("notice-volumes", List.of("0", "volumes in one notice: give 1"));
@@ -231,28 +234,26 @@ class SheetTest {
     // excluded from the comparison. Everything else must be unchanged.
     assertThat(
             read.toDraft()
-                .set(Zone.CLAUSE, TermsSamples.TERMS_WITH_EVERY_CLAUSE.zones())
-                .set(Area.CLAUSE, TermsSamples.TERMS_WITH_EVERY_CLAUSE.area())
+                .set(Zone.CLAUSE, SAMPLE_TERMS.zones())
+                .set(Area.CLAUSE, SAMPLE_TERMS.area())
                 .build())
-        .isEqualTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE);
-    assertThat(read.zones().getFirst().outline())
-        .isEqualTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE.zones().getFirst().outline());
+        .isEqualTo(SAMPLE_TERMS);
+    assertThat(read.regions().getFirst().outline())
+        .isEqualTo(SAMPLE_TERMS.regions().getFirst().outline());
   }
 
   @Test
   void unchangedSheetLeavesTermsUnchanged() {
     assertThat(requireValidTerms(SAMPLE_SHEET.buildTerms(Map.of(), NOW_US)))
-        .isEqualTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE);
+        .isEqualTo(SAMPLE_TERMS);
     assertThat(
             requireValidTerms(
                     SAMPLE_SHEET.buildTerms(Map.of("reply-by", clauseValues("reply-by")), NOW_US))
                 .encode())
-        .isEqualTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE.encode());
-    Terms next =
-        requireValidTerms(
-            Sheet.forNextTerms(TermsSamples.TERMS_WITH_EVERY_CLAUSE).buildTerms(Map.of(), NOW_US));
+        .isEqualTo(SAMPLE_TERMS.encode());
+    Terms next = requireValidTerms(Sheet.forNextTerms(SAMPLE_TERMS).buildTerms(Map.of(), NOW_US));
     assertThat(next.number()).isEqualTo(2);
-    assertThat(next.previousTermsHash()).contains(TermsSamples.TERMS_WITH_EVERY_CLAUSE.hash());
+    assertThat(next.previousTermsHash()).contains(SAMPLE_TERMS.hash());
     assertThat(next.effectiveUs()).isEmpty();
   }
 
@@ -261,7 +262,10 @@ class SheetTest {
   void changingOneClauseChangesNoOther() {
     ALTERNATIVE_VALUES_BY_CLAUSE.forEach((name, values) -> {
       Terms changed = requireValidTerms(SAMPLE_SHEET.buildTerms(Map.of(name, values), NOW_US));
-      assertThat(TermsText.diff(TermsSamples.TERMS_WITH_EVERY_CLAUSE, changed))
+      assertThat(TermsText.diff(SAMPLE_TERMS, changed))
+          // The minima above FL290 follow the general ones.
+          .filteredOn(each ->
+              !(name.startsWith("separation-") && each.what().key().endsWith("without-rvsm")))
           .as(name)
           .hasSize(name.equals("liars") ? 0 : 1)
           .allMatch(each -> each.number().equals(SAMPLE_SHEET.clause(name).orElseThrow().number()));
@@ -320,9 +324,9 @@ class SheetTest {
     String renamed = clauseValues("zones").getFirst().replace("The east", "East");
     Terms changed =
         requireValidTerms(SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(renamed)), NOW_US));
-    assertThat(changed.zones().getFirst().title()).isEqualTo("East");
-    assertThat(changed.zones().getFirst().cells())
-        .isEqualTo(TermsSamples.TERMS_WITH_EVERY_CLAUSE.zones().getFirst().cells());
+    assertThat(changed.regions().getFirst().title()).isEqualTo("East");
+    assertThat(changed.regions().getFirst().cells())
+        .isEqualTo(SAMPLE_TERMS.regions().getFirst().cells());
   }
 
   @Test
@@ -330,8 +334,9 @@ class SheetTest {
     String zoneWithMinima = clauseValues("zones").getFirst() + " = 3 NM = 1000 ft";
     Terms changed =
         requireValidTerms(
-            SAMPLE_SHEET.buildTerms(Map.of("zones", List.of(zoneWithMinima)), NOW_US));
-    assertThat(changed.zones().getFirst().minima()).isEqualTo(new ZoneMinima(5_556_000, 1_000));
+            SAMPLE_SHEET.buildTerms(
+                Map.of("zones", List.of(zoneWithMinima + " = SFC to UNL")), NOW_US));
+    assertThat(changed.regions().getFirst().minima()).isEqualTo(new ZoneMinima(5_556_000, 1_000));
     assertThat(Terms.decode(changed.encode())).isEqualTo(new Decoded.Value<>(changed));
     assertThat(Sheet.forNextTerms(changed).clause("zones").orElseThrow().values().getFirst())
         .isEqualTo(zoneWithMinima);

@@ -68,8 +68,12 @@ class LevelCheckTest extends StripFixture {
             List.of());
     Map<String, List<String>> values =
         Map.of(
-            "area", List.of("44 N 4 E", "49 N 4 E", "49 N 12 E", "44 N 12 E"),
-            "levels-pattern", List.of("alternate"));
+            "area",
+            List.of("44 N 4 E", "49 N 4 E", "49 N 12 E", "44 N 12 E"),
+            "rvsm-approved",
+            List.of("yes"),
+            "levels-pattern",
+            List.of("alternate"));
     return ((SheetResult.Valid) Sheet.forFirstTerms(first).buildTerms(values, 0)).terms();
   }
 

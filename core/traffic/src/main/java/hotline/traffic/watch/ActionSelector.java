@@ -105,7 +105,8 @@ final class ActionSelector {
     this.surroundings = surroundings;
     this.self = self;
     terrain = new TerrainClearance(scene, surroundings, self.state);
-    geometry = new PairGeometry(self, other, scene.comparison(self.state, other.state, 0));
+    geometry =
+        new PairGeometry(self, other, scene.comparison(self, other, 0, /* isAlerted= */ true));
     picturesOfOtherNode = geometry.picturesOfOtherNode();
     AvoidingAction shown = advised.apply(other.id);
     shownForOther = shown == null ? List.of() : List.of(shown);

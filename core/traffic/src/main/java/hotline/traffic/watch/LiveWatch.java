@@ -71,7 +71,8 @@ public final class LiveWatch {
   private int lookAheadS;
   private long clockOffsetUs;
   private final FormationTracker formationTracker = new FormationTracker();
-  private MinimaCheck minimaCheck;
+  private MinimaCheck ownMinimaCheck;
+  private MinimaCheck strangerMinimaCheck;
   private boolean checksCourses;
   private long datumMarginFt = DEFAULT_DATUM_MARGIN_FT;
   private CandidatePairFinder candidateFinder;
@@ -102,7 +103,8 @@ public final class LiveWatch {
     largestMinima = minima;
     candidateFinder = new CandidatePairFinder(minima, lookAheadS);
     minimaLookup = (_, _) -> minima;
-    minimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
+    ownMinimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
+    strangerMinimaCheck = ownMinimaCheck;
   }
 
   /**
@@ -123,6 +125,11 @@ public final class LiveWatch {
     default boolean hasZonesWithLevels() {
       return false;
     }
+
+    /** Returns the minima between two aircraft of which neither is this party's. */
+    default MinimaByPlace betweenStrangers() {
+      return this;
+    }
   }
 
   /**
@@ -140,7 +147,9 @@ public final class LiveWatch {
             ? CandidatePairFinder.withThreats(largestMinima)
             : new CandidatePairFinder(largestMinima, lookAheadS);
     minimaLookup = minimaByPosition;
-    minimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
+    ownMinimaCheck = new MinimaCheck(minimaLookup, lookAheadS, datumMarginFt);
+    strangerMinimaCheck =
+        new MinimaCheck(minimaLookup.betweenStrangers(), lookAheadS, datumMarginFt);
   }
 
   /**
@@ -383,6 +392,7 @@ public final class LiveWatch {
     boolean wasPredicted =
         (known != null && wasRaised && known.hasEverInfringed())
             || inheritedPairs.contains(aircraft);
+    MinimaCheck minimaCheck = involvesOwn ? ownMinimaCheck : strangerMinimaCheck;
     Optional<Prediction> predicted =
         minimaCheck.predict(pair, isFirstOwn && isSecondOwn, wasPredicted, nowUs);
     boolean lost = minimaCheck.isLost(pair);

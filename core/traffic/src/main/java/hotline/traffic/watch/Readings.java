@@ -9,8 +9,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +111,13 @@ final class Readings {
 
   boolean isOwn(int index) {
     return ownIndexes.get(index);
+  }
+
+  /** Returns the IDs of the main tracks of this party's aircraft. */
+  Set<String> ownMainIds() {
+    return ownIndexes.stream()
+        .mapToObj(i -> all.get(i).track().mainId())
+        .collect(Collectors.toSet());
   }
 
   /** See {@link Reading#largestUncertainty}. */

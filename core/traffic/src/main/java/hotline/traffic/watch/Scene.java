@@ -2,8 +2,6 @@ package hotline.traffic.watch;
 
 import hotline.airspace.Ellipsoid;
 import hotline.airspace.Minima;
-import hotline.airspace.Position;
-import hotline.traffic.report.Place;
 import hotline.traffic.separation.Interval;
 import hotline.traffic.separation.RelativeMotion;
 import java.time.Duration;
@@ -256,7 +254,7 @@ public final class Scene {
     if (one == null || other == null || isGeometricOnly(first) || isGeometricOnly(second)) {
       return false;
     }
-    Minima minima = minimaAt(one, 0).larger(minimaAt(other, 0));
+    Minima minima = minimaOf(first, second).between(one, 0, other, 0);
     return !isDoubtful(first)
         && !isDoubtful(second)
         && possibleMotions(first, second).stream()
@@ -297,7 +295,7 @@ public final class Scene {
       return;
     }
     List<NearbyAircraft> near = findNearbyAircraft(id, self, otherId);
-    NearbyAircraft counterpart = toNearbyAircraft(otherId, other, self);
+    NearbyAircraft counterpart = toNearbyAircraft(otherId, other, id, self);
     for (Manoeuvre manoeuvre : Manoeuvre.values()) {
       boolean isTurn = manoeuvre == Manoeuvre.TURN_LEFT || manoeuvre == Manoeuvre.TURN_RIGHT;
       if (!isManoeuvrePossible(self, manoeuvre) || (!isTurn && hasUnpredictableLevel(otherId))) {
@@ -322,7 +320,7 @@ public final class Scene {
     return evaluate(
         id,
         self,
-        toNearbyAircraft(otherId, other, self),
+        toNearbyAircraft(otherId, other, id, self),
         findNearbyAircraft(id, self, otherId),
         action.manoeuvre(),
         action.isTurn() ? (int) Math.round(ahead.heightFt()[ahead.legCount()]) : action.target(),
@@ -367,14 +365,23 @@ public final class Scene {
    * Returns a comparison for paths of two aircraft. It uses the largest of the minima at their
    * present positions and at their closest approach, by which the first has climbed {@code
    * climbFt}.
+   *
+   * @param isAlerted whether the two are the pair for which an action is selected
    */
-  PathComparison comparison(AircraftSnapshot self, AircraftSnapshot other, double climbFt) {
+  PathComparison comparison(
+      ActionPaths first, ActionPaths second, double climbFt, boolean isAlerted) {
+    AircraftSnapshot self = first.state;
+    AircraftSnapshot other = second.state;
+    PairMinima pair = minimaOf(first.id, second.id);
     double closestInS = self.relativeTo(other).nearest(0, LOOK_AHEAD_MAX_S);
     Minima minima =
-        minimaAt(self, 0)
-            .larger(minimaAt(other, 0))
-            .larger(minimaAt(self.extrapolatedBy(closestInS), climbFt))
-            .larger(minimaAt(other.extrapolatedBy(closestInS), 0));
+        pair.between(self, 0, other, 0)
+            .larger(
+                pair.between(
+                    self.extrapolatedBy(closestInS), climbFt, other.extrapolatedBy(closestInS), 0));
+    if (isAlerted) {
+      minima = minima.larger(pair.forAction(self, other));
+    }
     return new PathComparison(
         other.heightBasisWith(self).applyTo(minima, datumMarginFt),
         0,
@@ -411,16 +418,18 @@ public final class Scene {
       String id,
       List<PathGenerator.SampledPath> possiblePaths,
       HeightBasis heightBasis,
-      double heightOffsetFt) {}
+      double heightOffsetFt,
+      PairMinima minima) {}
 
   private NearbyAircraft toNearbyAircraft(
-      String id, AircraftSnapshot other, AircraftSnapshot self) {
+      String id, AircraftSnapshot other, String selfId, AircraftSnapshot self) {
     double[] apart = other.horizontalOffsetFrom(self);
     return new NearbyAircraft(
         id,
         possiblePaths.likelyPaths(other, apart[0], apart[1]),
         other.heightBasisWith(self),
-        other.heightOffsetToFt(self));
+        other.heightOffsetToFt(self),
+        minimaOf(selfId, id));
   }
 
   /** Returns the other aircraft that are close enough to lose separation under some manoeuvre. */
@@ -428,7 +437,7 @@ public final class Scene {
       String id, AircraftSnapshot self, String otherId) {
     return statesNear(self, List.of(id, otherId), lookAheadS + PathGenerator.LEG_DURATION_S)
         .stream()
-        .map(each -> toNearbyAircraft(each.id(), each.state(), self))
+        .map(each -> toNearbyAircraft(each.id(), each.state(), id, self))
         .toList();
   }
 
@@ -486,27 +495,22 @@ public final class Scene {
     if (lossDurationS(motion, near.heightBasis().applyTo(largestMinima, datumMarginFt)) == 0) {
       return 0;
     }
-    Minima here = minimaOnLeg(self, one, leg).larger(minimaOnLeg(self, other, leg));
+    Minima here =
+        minimaOnLeg(near.minima(), self, one, leg)
+            .larger(minimaOnLeg(near.minima(), self, other, leg));
     return lossDurationS(motion, near.heightBasis().applyTo(here, datumMarginFt));
   }
 
-  private Minima minimaOnLeg(AircraftSnapshot self, PathGenerator.SampledPath path, int leg) {
-    return minimaAt(toAdvicePoint(self, path, leg))
-        .larger(minimaAt(toAdvicePoint(self, path, leg + 1)));
+  private Minima minimaOnLeg(
+      PairMinima minima, AircraftSnapshot self, PathGenerator.SampledPath path, int leg) {
+    return minima
+        .at(toAdvicePoint(self, path, leg))
+        .larger(minima.at(toAdvicePoint(self, path, leg + 1)));
   }
 
-  private Minima minimaAt(AircraftSnapshot at, double climbFt) {
-    Place place = CandidatePairFinder.toPlace(at.latDegrees(), at.lngDegrees());
-    Position position = new Position(place.latNanodegrees(), place.lngNanodegrees());
-    int heightFt = (int) Math.round(at.heightFt() + climbFt);
-    return at.geometricOnly()
-        ? minimaLookup.atGeometricHeight(position, heightFt)
-        : minimaLookup.at(position, heightFt);
-  }
-
-  private Minima minimaAt(Advice.Point at) {
-    return minimaLookup.at(
-        new Position(at.place().latNanodegrees(), at.place().lngNanodegrees()), at.heightFt());
+  private PairMinima minimaOf(String first, String second) {
+    boolean involvesOwn = states.isOwn(first) || states.isOwn(second);
+    return new PairMinima(involvesOwn ? minimaLookup : minimaLookup.betweenStrangers());
   }
 
   private static double lossDurationS(RelativeMotion motion, Minima minima) {

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -37,17 +38,22 @@ final class SceneStates {
   /** Returns the index of a track ID, or −1 if the track shows no state. */
   private final ToIntFunction<String> indexOf;
 
+  /** The IDs of the main tracks of this party's aircraft. */
+  private final Set<String> ownIds;
+
   /** Creates the states of aircraft that are all trusted. */
   SceneStates(List<String> trackIds, List<AircraftSnapshot> shown) {
     this.trackIds = trackIds;
     this.shown = shown;
     indexOf = trackIds::indexOf;
+    ownIds = Set.of();
   }
 
   SceneStates(Readings readings) {
     trackIds = readings.shownIds;
     shown = readings.statesWithHeight.subList(0, trackIds.size());
     indexOf = readings::shownIndexOf;
+    ownIds = readings.ownMainIds();
     for (Reading each : readings.unusual()) {
       Track track = each.track();
       if (!each.isMain()) {
@@ -63,6 +69,10 @@ final class SceneStates {
         assessments.put(track.id(), track.assessment());
       }
     }
+  }
+
+  boolean isOwn(String id) {
+    return ownIds.contains(mainId(id));
   }
 
   boolean hasAdvisory(String id) {

@@ -195,7 +195,7 @@ final class ThirdAircraftCheck {
 
   private PathComparison comparison(ActionPaths third, SampledPath path) {
     return scene.comparison(
-        self.state, third.state, path.heightFt()[HAZARD_LEGS] - self.state.heightFt());
+        self, third, path.heightFt()[HAZARD_LEGS] - self.state.heightFt(), /* isAlerted= */ false);
   }
 
   /**

@@ -1,6 +1,7 @@
 package hotline.bench.outcome;
 
 import hotline.airspace.Cells;
+import hotline.airspace.LevelTable;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.line.party.PartyTerms;
@@ -8,6 +9,7 @@ import hotline.line.sheet.LevelPattern;
 import hotline.line.sheet.Sheet;
 import hotline.line.sheet.SheetResult;
 import hotline.line.terms.LevelAllocation;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
@@ -72,7 +74,13 @@ final class DividedLevels {
     String pattern = "alternate = FL%d-%d = area".formatted(LOWEST_FT / 100, HIGHEST_FT / 100);
     SheetResult drafted =
         Sheet.forFirstTerms(defaultTerms(List.of(area)))
-            .buildTerms(Map.of(LevelPattern.FIELD, List.of(pattern)), 0);
+            .buildTerms(
+                Map.of(
+                    LevelPattern.FIELD,
+                    List.of(pattern),
+                    NonRvsmZone.FIELD,
+                    List.of(NonRvsmZone.APPROVED)),
+                0);
     if (!(drafted instanceof SheetResult.Valid(Terms divided))) {
       throw new IllegalArgumentException("the levels cannot be divided: " + drafted);
     }
@@ -146,7 +154,7 @@ final class DividedLevels {
     var direction = CruisingLevel.Direction.between(from, to);
     return allocation.bandsAt(party, from).stream()
         .flatMap(band -> LongStream.of(band.floorFt(), band.ceilingFt()).boxed())
-        .filter(each -> !new CruisingLevel(each, direction).isOpposedAfter(0))
+        .filter(each -> !new CruisingLevel(each, direction).isOpposedAfter(0, LevelTable.WITH_RVSM))
         .min(Comparator.comparingDouble(each -> Math.abs(each - levelFt)))
         .orElseThrow()
         .doubleValue();

@@ -1,6 +1,7 @@
 package hotline.bench.privacy;
 
 import hotline.airspace.Cells;
+import hotline.airspace.LevelTable;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.line.terms.LevelAllocation;
@@ -51,7 +52,8 @@ final class OwnLevels {
     int feet =
         bandsOf(party).stream()
             .flatMap(band -> List.of(100 * band.lowest(), 100 * band.highest()).stream())
-            .filter(each -> !new CruisingLevel(each, direction).isOpposedAfter(0))
+            .filter(
+                each -> !new CruisingLevel(each, direction).isOpposedAfter(0, LevelTable.WITH_RVSM))
             .min(Comparator.comparingDouble(each -> Math.abs(each - meanFt)))
             .orElseThrow();
     return new RecordedTrack(

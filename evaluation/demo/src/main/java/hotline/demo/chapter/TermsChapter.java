@@ -82,7 +82,7 @@ public final class TermsChapter implements Chapter {
         .forEach((party, fingerprint) ->
             demo.addDetail(DemoNames.capitalise(party) + "  " + fingerprint));
     Terms terms =
-        FirstTerms.draft(
+        FirstTerms.draftWithRvsm(
                 DemoNames.NORTH,
                 setup.partyFiles(),
                 List.of(

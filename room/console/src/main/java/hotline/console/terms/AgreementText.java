@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 public record AgreementText(TermsViews.Terms terms) {
   private static final Set<String> TECHNICAL_CLAUSES = Set.of("keys", "epoch");
 
+  private static final String WITHOUT_RVSM = "without-rvsm";
+
   /** The clauses whose first value is the name of a party. */
   private static final Set<String> PARTY_CLAUSES = Set.of("host", "posts", "seats");
 
@@ -61,9 +63,30 @@ public record AgreementText(TermsViews.Terms terms) {
   /** Returns the numbered clauses of a section, as the node words them. */
   public List<Sentence> clausesIn(Section section) {
     return terms.clauses().stream()
-        .filter(clause -> Section.of(clause.values().getFirst().toString()) == section)
+        .filter(clause -> sectionOf(clause) == section)
         .map(AgreementText::withoutJargon)
         .toList();
+  }
+
+  private static Section sectionOf(Sentence clause) {
+    return nameOf(clause).equals(WITHOUT_RVSM)
+        ? Section.SEPARATION
+        : Section.of(clause.values().getFirst().toString());
+  }
+
+  /**
+   * Returns whether the terms let the parties' aircraft be less than 2,000 ft apart above FL290.
+   */
+  public boolean assumesRvsm() {
+    return terms.minimumVerticalFeet() < 2_000 && minimaWithoutRvsm().isEmpty();
+  }
+
+  /** Returns the text of the minima above FL290, if the terms have that clause. */
+  public Optional<Sentence> minimaWithoutRvsm() {
+    return terms.clauses().stream()
+        .filter(clause -> nameOf(clause).equals(WITHOUT_RVSM))
+        .map(clause -> (Sentence) clause.values().getLast())
+        .findFirst();
   }
 
   /** Replaces the heading "Epoch", which the API and the commands retain. */

@@ -44,6 +44,7 @@ public record TermsForm(
       List.of(
           "separation-horizontal",
           "separation-vertical",
+          "rvsm-approved",
           "accept-by",
           "reply-by",
           "notice-lead",

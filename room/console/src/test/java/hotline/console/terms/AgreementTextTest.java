@@ -3,6 +3,7 @@ package hotline.console.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.line.party.PartyTerms;
+import hotline.line.terms.NonRvsmZone;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.TermsText;
@@ -35,6 +36,13 @@ class AgreementTextTest {
             "The agreement applies everywhere.",
             "North hosts the record, and puts all statements in order.")
         .noneMatch(sentence -> sentence.contains("{"));
+  }
+
+  @Test
+  void minimaWithoutRvsmReadAsASentenceAndNotAsAZone() {
+    assertThat(sentencesOf(NonRvsmZone.addTo(defaults)))
+        .anyMatch(each -> each.matches("Above FL290, flights stay .*5 NM.*2000 ft.*"))
+        .noneMatch(each -> each.contains("is a zone"));
   }
 
   @Test

@@ -87,7 +87,7 @@ public final class BreachRules implements Breaches {
     Optional<String> zone = claim.zone();
     if (zone.isPresent() && terms.zone(zone.get()).isEmpty()) {
       return Refusals.UNKNOWN_ZONE.refuse(
-          zone.get(), terms.zones().stream().map(Zone::zone).collect(Collectors.joining(", ")));
+          zone.get(), terms.regions().stream().map(Zone::zone).collect(Collectors.joining(", ")));
     }
     if (claim.against() instanceof BreachBody.Against.Declared(var notice)) {
       Optional<String> owner = notices.findOwningParty(notice);

@@ -5,6 +5,7 @@ import hotline.airspace.Datum;
 import hotline.airspace.DeclaredVolume;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
+import hotline.airspace.LevelTable;
 import hotline.airspace.PathPoint;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -53,6 +54,7 @@ final class ObstacleChoices {
   private final boolean isBroad;
   private final List<ExactVolume> obstacle;
   private final AgreedMinima minima;
+  private final LevelTable levelTable;
   private final List<DeclaredVolume> protectedObstacle;
 
   /**
@@ -77,6 +79,12 @@ final class ObstacleChoices {
     isBroad = airspace.isBroad();
     this.obstacle = obstacle;
     this.minima = minima;
+    levelTable =
+        LevelTable.of(
+            minima,
+            cells ->
+                ahead.flown().volumes().stream()
+                    .anyMatch(each -> cells.meets(each.volume().footprint())));
     protectedObstacle = obstacle.stream().map(each -> each.under(minima)).toList();
   }
 
@@ -135,8 +143,7 @@ final class ObstacleChoices {
   }
 
   private Optional<Clearance> tryLevel(long levelFeet, long changeFeet) {
-    long aboveFl410 = levelFeet - AgreedMinima.HIGH_LEVELS_ABOVE_FEET;
-    if (aboveFl410 > 0 && aboveFl410 % (2 * LEVEL_FEET) != 0) {
+    if (!levelTable.contains(levelFeet)) {
       return Optional.empty();
     }
     if (flight.stream()

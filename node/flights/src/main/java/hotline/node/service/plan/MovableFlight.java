@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.airspace.typed.InputReader;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
@@ -13,9 +14,12 @@ import hotline.node.base.Micros;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
 import hotline.node.own.PrivateStore;
 import hotline.node.own.VolumeRequests;
+import hotline.node.service.guidance.EnteredAltitudes;
+import hotline.planner.CruisingLevel;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -154,6 +158,11 @@ record MovableFlight(
   /** Returns the time from which a move changes the levels of a sortie's legs. */
   long movesFromUs() {
     return isAirborne ? readAtUs - Math.max(0, flown.delayUs()) : Sortie.BEFORE_FLIGHT_US;
+  }
+
+  /** Returns the legs that are still to be flown at a cruising altitude. */
+  List<CruisingLevel> altitudes(InputReader input) {
+    return EnteredAltitudes.of(entered, airspace().flown(), offset.feet(), movesFromUs(), input);
   }
 
   /** Returns the airspace after a move, or empty if the move is impossible. */

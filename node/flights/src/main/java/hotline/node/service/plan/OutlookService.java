@@ -211,7 +211,7 @@ public final class OutlookService implements OutlookApi {
         && MoveCautions.describeSeparation(flight.ref(), all.presentFindings(), node).isEmpty()
         && (move.us() == 0 || !isLinked(flight))
         && (move.feet() == 0
-            || (!endsAtOpposedLevel(flight, move, terms)
+            || (Planner.endsAtCruisingLevels(problemOf(flight, terms), flight.ref(), move)
                 && LevelWarnings.of(moved.flown(), context, terms).isEmpty()));
   }
 
@@ -234,7 +234,7 @@ public final class OutlookService implements OutlookApi {
       Notice notice, MovableFlight flight, Displacement move, FlightAirspace moved, Terms terms) {
     List<Sentence> cautions = new ArrayList<>();
     cautions.add(LevelWarnings.of(moved.flown(), context, terms));
-    if (endsAtOpposedLevel(flight, move, terms)) {
+    if (Planner.endsAtOpposedLevel(problemOf(flight, terms), flight.ref(), move)) {
       cautions.add(Sentence.of("board.caution.opposed"));
     }
     if (isLinked(flight)) {
@@ -249,21 +249,22 @@ public final class OutlookService implements OutlookApi {
     return cautions;
   }
 
-  private static boolean endsAtOpposedLevel(MovableFlight flight, Displacement move, Terms terms) {
+  /** Returns a problem with this flight alone, which tells its cruising levels. */
+  private PlanningProblem<NoticeRef> problemOf(MovableFlight flight, Terms terms) {
     Planning steps = terms.planning();
     long any = MoveConstraints.UNLIMITED_FEET;
-    var constraints = new MoveConstraints(any, any, true, OptionalLong.empty());
-    var alone =
-        new PlanningProblem<NoticeRef>(
-            List.of(
-                PlannerFlights.toOwnFlight(
-                    flight.ref(), flight.airspace(), flight.offset(), false, false, constraints)),
-            List.of(),
-            terms.minima(),
-            new MoveLimits(steps.verticalStepFt(), 0, steps.timeStepUs(), 0),
-            flight.readAtUs(),
-            (_, _) -> MoveRestrictions.Permission.ALLOWED);
-    return Planner.endsAtOpposedLevel(alone, flight.ref(), move);
+    var constraints =
+        new MoveConstraints(
+            any, any, true, OptionalLong.empty(), flight.altitudes(context.inputReader()));
+    return new PlanningProblem<>(
+        List.of(
+            PlannerFlights.toOwnFlight(
+                flight.ref(), flight.airspace(), flight.offset(), false, false, constraints)),
+        List.of(),
+        terms.minima(),
+        new MoveLimits(steps.verticalStepFt(), 0, steps.timeStepUs(), 0),
+        flight.readAtUs(),
+        (_, _) -> MoveRestrictions.Permission.ALLOWED);
   }
 
   /** Checks and amends a flight, and checks it again if the amendment is refused as stale. */

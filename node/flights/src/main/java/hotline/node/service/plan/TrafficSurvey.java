@@ -31,7 +31,6 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.ViewContext;
-import hotline.node.service.guidance.EnteredAltitudes;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.LinkedFlights;
@@ -346,8 +345,7 @@ final class TrafficSurvey {
                       terrain.climbMaxFeet(),
                       true,
                       airborneAtUs(flight),
-                      EnteredAltitudes.hasWholeThousand(
-                          flight.entered(), flight.airspace().flown())));
+                      flight.altitudes(context.inputReader())));
             },
             ownExtentsByNotice,
             linked,

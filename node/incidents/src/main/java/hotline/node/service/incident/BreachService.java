@@ -156,7 +156,7 @@ public final class BreachService implements LineQueries.BreachQueries {
               InputParser.nonBlankText(claim.position()).map(input::position),
               InputParser.parseHeightBandNear(
                   claim.floor(), claim.ceiling(), claim.position(), context.bandReader()),
-              InputParser.nonBlankText(claim.zone()),
+              InputParser.parseZone(claim.zone(), context.terms()),
               claim.words().strip());
       case BreachRequest.Answer answer -> buildAnswerBody(answer, input);
       case BreachRequest.FollowUp(String breach, BreachStep step, String words) ->

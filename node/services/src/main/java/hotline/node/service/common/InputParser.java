@@ -11,6 +11,8 @@ import hotline.line.body.EventTime;
 import hotline.line.rule.CaseRefusals;
 import hotline.line.rule.Refusal;
 import hotline.line.rule.Refusals;
+import hotline.line.terms.NonRvsmZone;
+import hotline.line.terms.Terms;
 import hotline.node.base.RuleRefusals;
 import hotline.node.message.StatementText;
 import hotline.record.merkle.Hash;
@@ -139,5 +141,10 @@ public final class InputParser {
     if (isFieldGiven.stream().filter(each -> each).count() != 1) {
       throw new BadInput(errorMessage);
     }
+  }
+
+  /** Returns the name of a zone that was entered as a place, or empty if the text is blank. */
+  public static Optional<String> parseZone(@Nullable String text, Optional<Terms> terms) {
+    return nonBlankText(text).map(name -> NonRvsmZone.requirePlace(name, terms));
   }
 }

@@ -36,7 +36,7 @@ public final class LineArea {
   public LineArea(Terms terms, List<FlightViews.Notice> notices) {
     List<List<Position>> all = new ArrayList<>();
     terms.area().ifPresent(area -> all.add(area.outline()));
-    terms.zones().forEach(zone -> all.add(zone.outline()));
+    terms.regions().forEach(zone -> all.add(zone.outline()));
     terms.agreedLines().forEach(line -> all.add(line.points()));
     terms.referencePoints().forEach(point -> all.add(List.of(point.position())));
     if (all.isEmpty()) {

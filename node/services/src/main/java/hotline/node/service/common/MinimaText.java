@@ -4,7 +4,10 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.Minima;
 import hotline.api.input.Distances;
 import hotline.api.view.traffic.SeparationMinima;
+import hotline.line.terms.NonRvsmZone;
 import hotline.text.Sentence;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Names the minima between two flights, and the rules from which they come. */
 public final class MinimaText {
@@ -18,8 +21,13 @@ public final class MinimaText {
             "minima.values",
             Distances.formatSeparation(minima.horizontalMm()),
             minima.verticalFeet());
-    if (!applied.zones().isEmpty()) {
-      text = Sentence.of("minima.in-zone", text, applied.zones());
+    List<String> places = new ArrayList<>(applied.zones());
+    boolean isWithoutRvsm = places.remove(NonRvsmZone.TITLE);
+    if (!places.isEmpty()) {
+      text = Sentence.of("minima.in-zone", text, List.copyOf(places));
+    }
+    if (isWithoutRvsm) {
+      text = Sentence.of("minima.without-rvsm", text);
     }
     return new SeparationMinima(
         minima.horizontalMm(),

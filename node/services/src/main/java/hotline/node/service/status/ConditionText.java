@@ -7,6 +7,7 @@ import hotline.api.view.Views;
 import hotline.line.body.Condition;
 import hotline.line.body.DailyHours;
 import hotline.line.body.Scope;
+import hotline.line.terms.Terms;
 import hotline.node.service.common.InputParser;
 import hotline.text.BadInput;
 import java.util.ArrayList;
@@ -42,7 +43,8 @@ public final class ConditionText {
     return new Views.Scope(scope.zone().orElse(null), scope.category().orElse(null));
   }
 
-  static Optional<Condition> parseCondition(Views.@Nullable Condition input) {
+  static Optional<Condition> parseCondition(
+      Views.@Nullable Condition input, Optional<Terms> terms) {
     if (input == null) {
       return Optional.empty();
     }
@@ -51,7 +53,7 @@ public final class ConditionText {
       rules.add(
           new Condition.Rule(
               InputParser.nonBlankText(rule.category()),
-              InputParser.nonBlankText(rule.zone()),
+              InputParser.parseZone(rule.zone(), terms),
               InputParser.nonBlankText(rule.times())
                   .map(DailyTimes::parse)
                   .map(each -> new DailyHours(each.fromS(), each.toS())),
@@ -63,10 +65,10 @@ public final class ConditionText {
     return Optional.of(new Condition(input.words(), rules));
   }
 
-  static Scope parseScope(Views.@Nullable Scope input) {
+  static Scope parseScope(Views.@Nullable Scope input, Optional<Terms> terms) {
     return input == null
         ? Scope.WHOLE_LINE
         : new Scope(
-            InputParser.nonBlankText(input.zone()), InputParser.nonBlankText(input.category()));
+            InputParser.parseZone(input.zone(), terms), InputParser.nonBlankText(input.category()));
   }
 }

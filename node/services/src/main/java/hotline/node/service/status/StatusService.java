@@ -175,8 +175,9 @@ public final class StatusService implements LineQueries.OfferQueries {
     try {
       Optional<Long> enteredEffectiveUs =
           InputParser.nonBlankText(request.effective()).map(context.inputReader()::startUs);
-      Optional<Condition> condition = ConditionText.parseCondition(request.condition());
-      Scope scope = ConditionText.parseScope(request.scope());
+      Optional<Condition> condition =
+          ConditionText.parseCondition(request.condition(), context.terms());
+      Scope scope = ConditionText.parseScope(request.scope(), context.terms());
       // By default, the status takes effect at the signing time. An earlier time would backdate it,
       // and contradict the status that this party had at that time.
       return context
@@ -228,11 +229,11 @@ public final class StatusService implements LineQueries.OfferQueries {
           .statements()
           .submit(
               new StatusBody.Offer(
-                  ConditionText.parseCondition(request.condition()),
+                  ConditionText.parseCondition(request.condition(), context.terms()),
                   request.words(),
                   Micros.fromInstant(lapsesAt),
                   counteredOfferId,
-                  ConditionText.parseScope(request.scope())));
+                  ConditionText.parseScope(request.scope(), context.terms())));
     } catch (IllegalArgumentException e) {
       return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, Sentence.from(e));
     }

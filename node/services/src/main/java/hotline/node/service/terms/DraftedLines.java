@@ -170,7 +170,7 @@ public final class DraftedLines {
   private static boolean isNearOtherPlaces(List<Position> points, Terms terms) {
     return Stream.of(
             terms.referencePoints().stream().map(ReferencePoint::position),
-            terms.zones().stream().flatMap(each -> each.outline().stream()),
+            terms.regions().stream().flatMap(each -> each.outline().stream()),
             terms.area().stream().flatMap(each -> each.outline().stream()))
         .flatMap(Function.identity())
         .anyMatch(place -> points.stream().anyMatch(each -> each.distanceMm(place) < REMOTE_MM));

@@ -187,7 +187,7 @@ public final class TermsService implements LineQueries.TermsQueries {
         state,
         List.copyOf(proposal == null ? signers : proposal.signedBy()),
         TermsText.paragraphs(terms).stream().map(ClauseText::toSentence).toList(),
-        terms.zones().stream()
+        terms.regions().stream()
             .map(zone ->
                 new TermsViews.Terms.Zone(
                     zone.zone(),

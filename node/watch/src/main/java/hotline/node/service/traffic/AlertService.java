@@ -286,7 +286,12 @@ public final class AlertService implements AlertApi {
                             tracks.get(each.aircraft()),
                             each.aircraft().equals(situation.first()) ? second : first))
                     .toList(),
-            AlertText.minimaBetween(first, second, context.terms(), context.config().traffic()),
+            AlertText.minimaBetween(
+                first,
+                second,
+                snapshot.isOwn(situation.first()) || snapshot.isOwn(situation.second()),
+                context.terms(),
+                context.config().traffic()),
             !alertConfig().advises()));
   }
 

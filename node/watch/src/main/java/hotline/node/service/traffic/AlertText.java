@@ -77,12 +77,17 @@ final class AlertText {
 
   /** Returns the minima where two aircraft are now, or null if a position is unknown. */
   static @Nullable SeparationMinima minimaBetween(
-      @Nullable Track first, @Nullable Track second, Optional<Terms> terms, TrafficConfig config) {
+      @Nullable Track first,
+      @Nullable Track second,
+      boolean involvesOwn,
+      Optional<Terms> terms,
+      TrafficConfig config) {
     Minima configured = config.minima();
     if (configured != null) {
       return MinimaText.toView(new AgreedMinima.Applied(configured, List.of(), false));
     }
-    TermsMinima minima = TermsMinima.of(terms, config.jitterFt());
+    TermsMinima agreed = TermsMinima.of(terms, config.jitterFt());
+    TermsMinima minima = involvesOwn ? agreed : agreed.betweenStrangers();
     return minimaOf(first, minima)
         .flatMap(one -> minimaOf(second, minima).map(one::larger))
         .map(MinimaText::toView)
