@@ -39,10 +39,13 @@
       @if(exact + possible + keepOuts == 0)
         ${page.hasUrgentProfile()
             ? page.text("profile.not-checked", page.line().urgentProfile().displayName())
-            : page.text("notice.check.clear", Format.clockTime(page.now()))}
+            : checked.gaps().isEmpty()
+                ? page.text("notice.check.clear", Format.clockTime(page.now()))
+                : page.text("notice.check.not-known")}
       @endif
       @if(!ownFlights.isEmpty())${AlarmShapes.renderLabelledShape("p3", page.text("notice.check.own", ownFlights.size()))}@endif
     </h2>
+    @for(var gap : checked.gaps())<p>${AlarmShapes.renderLabelledShape("p2", page.localise(gap))}</p>@endfor
     @if(checked.terrain() != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(checked.terrain()))}</p>@endif
     @if(sortie != null)@template.notice.profile(page, sortie, map.conflicts())@endif
     @for(var conflict : map.conflicts())

@@ -38,6 +38,7 @@ final class PreviewPrinter {
 
   static void printPreview(Output output, NoticePreview draft, @Nullable UrgentProfile profile) {
     printFindings(output, draft);
+    draft.gaps().forEach(each -> output.printLine(each.toString()));
     if (draft.terrain() != null) {
       output.printLine(draft.terrain().toString());
     }

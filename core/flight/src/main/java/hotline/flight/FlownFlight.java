@@ -59,9 +59,8 @@ public final class FlownFlight {
     return new LocatedVolumes(OwnPair.essentialVolumesOf(airspace.flown()), minima);
   }
 
-  /** Computes the ground outside which the route cannot conflict with anything. */
   GroundReach reach() {
-    return GroundReach.of(airspace.flown().volumes(), minima.largest().horizontalMm());
+    return route.reach();
   }
 
   public NoticeRef ref() {

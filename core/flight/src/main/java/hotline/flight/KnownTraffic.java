@@ -9,6 +9,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Granularity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -27,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * checked flight or part of the traffic. At the declared times, another party's flight is compared
  * with the declared volumes, as that party's node compares it. Everything else is compared with the
  * route.
+ *
+ * <p>The traffic also says what it may lack: a {@link Gap} for each flight whose volumes are not
+ * all known, and a {@link BlindSpot} for anything that has no known place. A flight that meets
+ * nothing is clear only if its {@link Unexamined} is empty too, and no check can select that away.
  *
  * <p>This value contains private routes, and must not decide anything that another party can
  * observe without an officer's action; see {@link #withoutOwnFlights}. It is immutable.
@@ -118,6 +123,9 @@ public final class KnownTraffic {
 
   private final String party;
   private final List<Entry> entries;
+  private final List<Gap> gaps = new ArrayList<>();
+  private final List<BlindSpot> blindSpots;
+  private final List<BlindSpot> blindSpotsThatForbidMoves;
   private final AgreedMinima minima;
   private final Granularity granularity;
   private final long nowUs;
@@ -127,10 +135,19 @@ public final class KnownTraffic {
    * Creates the traffic.
    *
    * @param party the party whose flights are checked
+   * @param blindSpots the reasons why the entries may be incomplete
    * @param nowUs the time before which nothing counts
    */
   public KnownTraffic(
-      String party, List<Entry> entries, AgreedMinima minima, Granularity granularity, long nowUs) {
+      String party,
+      List<Entry> entries,
+      List<BlindSpot> blindSpots,
+      AgreedMinima minima,
+      Granularity granularity,
+      long nowUs) {
+    this.blindSpots = blindSpots.stream().distinct().toList();
+    blindSpotsThatForbidMoves =
+        this.blindSpots.stream().filter(it -> it.missing() == BlindSpot.Missing.KEEP_OUTS).toList();
     this.party = party;
     this.entries = List.copyOf(entries);
     this.minima = minima;
@@ -141,15 +158,35 @@ public final class KnownTraffic {
         case OtherFlight it -> located.put(it, new LocatedVolumes(it.volumes, minima));
         case KeepOut it -> located.put(it, new LocatedVolumes(it.volumes, minima));
         case OwnFlight it -> located.put(it, it.flight.route);
-        case Held _, Gap _ -> {}
+        case Gap it -> gaps.add(it);
+        case Held _ -> {}
       }
     }
   }
 
   /** Returns whether a flight is known to exist, but not all of its volumes need be known. */
   public boolean hasGapFor(NoticeRef flight) {
-    return entries.stream()
-        .anyMatch(each -> each instanceof Gap && flight.equals(each.source().notice));
+    return gaps.stream().anyMatch(each -> flight.equals(each.source.notice));
+  }
+
+  public List<BlindSpot> blindSpots() {
+    return blindSpots;
+  }
+
+  /**
+   * Returns the blind spots that rule out every move. One that hides only flights does not, because
+   * a move ends a known conflict, and is compared with those flights as soon as they are known.
+   */
+  public List<BlindSpot> blindSpotsThatForbidMoves() {
+    return blindSpotsThatForbidMoves;
+  }
+
+  /** Returns this traffic with further reasons why it may be incomplete. */
+  public KnownTraffic withBlindSpots(List<BlindSpot> further) {
+    List<BlindSpot> all = Stream.concat(blindSpots.stream(), further.stream()).toList();
+    return further.isEmpty()
+        ? this
+        : new KnownTraffic(party, entries, all, minima, granularity, nowUs);
   }
 
   /** Returns the time before which nothing counts. */
@@ -165,12 +202,20 @@ public final class KnownTraffic {
 
   /** Returns the part of this traffic that tells nothing about this party's routes and delays. */
   public KnownTraffic withoutOwnFlights() {
-    return new KnownTraffic(
-        party,
-        entries.stream().filter(each -> !(each instanceof OwnFlight)).toList(),
-        minima,
-        granularity,
-        nowUs);
+    return withOwnFlights(List.of());
+  }
+
+  /** Returns this traffic with other flights in place of the known ones of this party. */
+  public KnownTraffic withOwnFlights(Collection<FlownFlight> flights) {
+    List<Entry> next = new ArrayList<>(entries);
+    next.removeIf(each -> each instanceof OwnFlight);
+    flights.forEach(each -> next.add(new OwnFlight(Source.of(party, each.ref()), each)));
+    return new KnownTraffic(party, next, blindSpots, minima, granularity, nowUs);
+  }
+
+  /** Returns what cannot be examined along a flight. */
+  public Unexamined unexaminedAlong(FlownFlight flight) {
+    return new Comparison(flight).unexaminedAfter(0);
   }
 
   /** Returns everything that a flight has yet to meet. */
@@ -240,7 +285,7 @@ public final class KnownTraffic {
   public final class Comparison {
     private final FlownFlight flight;
     private final Map<Finding, List<Overlap>> overlaps = new LinkedHashMap<>();
-    private final Map<Finding, Gap> gaps = new LinkedHashMap<>();
+    private final Map<Finding, Gap> selectedGaps = new LinkedHashMap<>();
     private @Nullable List<Extent> surroundings;
 
     private Comparison(FlownFlight flight) {
@@ -256,18 +301,27 @@ public final class KnownTraffic {
       boolean usesDeclared = finding.isAsDeclared() && isOtherPartyFlight(entry.source());
       List<Overlap> found = List.of();
       if (entry instanceof Gap gap) {
-        gaps.put(finding, gap);
+        selectedGaps.put(finding, gap);
       } else if (entry instanceof Held held) {
         FlightAirspace airspace = flight.airspace();
         found = overlapsWith(held, usesDeclared ? airspace.declared() : airspace.flown().volumes());
-      } else if (!(entry instanceof OwnFlight own)
-          || flight.times().widenedBy(spreadUs).overlaps(own.flight.times())) {
+      } else if (mayBeNear(entry, spreadUs)) {
         LocatedVolumes ours = usesDeclared ? flight.declared : flight.route;
         found = Overlap.between(ours.get(), volumesOf(entry), relative);
       }
       if (!found.isEmpty()) {
         overlaps.put(finding, found);
       }
+    }
+
+    /** Rules out most keep-outs and own flights, which are collected wherever they are. */
+    private boolean mayBeNear(Entry entry, long spreadUs) {
+      return switch (entry) {
+        case OwnFlight own -> flight.times().widenedBy(spreadUs).overlaps(own.flight.times());
+        case KeepOut _ ->
+            flight.reach().touches(Objects.requireNonNull(located.get(entry)).reach());
+        case OtherFlight _, Held _, Gap _ -> true;
+      };
     }
 
     private List<Overlap> overlapsWith(Held held, List<ExactVolume> volumes) {
@@ -285,7 +339,11 @@ public final class KnownTraffic {
 
     /** Returns everything that the flight has yet to meet if it is moved in time by the delay. */
     public List<Finding> findingsAfter(long delayUs) {
-      return Stream.concat(contactsAfter(delayUs).map(Contact::finding), unknownAfter(delayUs))
+      Stream<Finding> unknown =
+          selectedGaps.entrySet().stream()
+              .filter(each -> isUnknown(each.getValue(), each.getKey(), delayUs))
+              .map(Map.Entry::getKey);
+      return Stream.concat(contactsAfter(delayUs).map(Contact::finding), unknown)
           .distinct()
           .toList();
     }
@@ -319,11 +377,13 @@ public final class KnownTraffic {
       return found;
     }
 
-    /** Returns the findings of the kind {@link Kind#UNKNOWN}. */
-    public Stream<Finding> unknownAfter(long delayUs) {
-      return gaps.entrySet().stream()
-          .filter(each -> isUnknown(each.getValue(), each.getKey(), delayUs))
-          .map(Map.Entry::getKey);
+    /** Returns what cannot be examined after a delay, whichever findings have been selected. */
+    public Unexamined unexaminedAfter(long delayUs) {
+      return new Unexamined(
+          gaps.stream()
+              .flatMap(gap -> candidatesOf(flight, gap).filter(it -> isUnknown(gap, it, delayUs)))
+              .toList(),
+          blindSpots);
     }
 
     private boolean isUnknown(Gap gap, Finding finding, long delayUs) {

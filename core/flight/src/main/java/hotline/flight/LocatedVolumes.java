@@ -14,10 +14,21 @@ final class LocatedVolumes {
   private final List<ExactVolume> volumes;
   private final AgreedMinima minima;
   private volatile @Nullable List<DeclaredVolume> located;
+  private volatile @Nullable GroundReach reach;
 
   LocatedVolumes(List<ExactVolume> volumes, AgreedMinima minima) {
     this.volumes = volumes;
     this.minima = minima;
+  }
+
+  /** Returns the ground outside which the volumes cannot conflict with anything. */
+  GroundReach reach() {
+    GroundReach known = reach;
+    if (known == null) {
+      known = GroundReach.of(volumes, minima.largest().horizontalMm());
+      reach = known;
+    }
+    return known;
   }
 
   List<DeclaredVolume> get() {

@@ -154,6 +154,7 @@ public final class StaySearch {
         .route
         .moved(new Displacement(0, candidate.by.us()))
         .map(present::with)
+        .filter(_ -> traffic.blindSpotsThatForbidMoves().isEmpty())
         .filter(after ->
             findOwnObstacle(present, after).isEmpty() && findObstacle(present, after).isEmpty())
         .map(after -> new Choice(candidate.stay, candidate.by, after));

@@ -41,14 +41,10 @@ public final class TakeOffCheck {
    * What a node knows when it checks a take-off.
    *
    * @param flight the checked flight, from which its identity and exemptions are taken
-   * @param isComplete whether the traffic contains every flight, at least as a gap
    * @param changesToOwnLevels see {@link AllocationCheck#changesToOwnLevels}
    */
   public record Knowledge(
-      KnownTraffic traffic,
-      FlownFlight flight,
-      boolean isComplete,
-      List<Long> changesToOwnLevels) {}
+      KnownTraffic traffic, FlownFlight flight, List<Long> changesToOwnLevels) {}
 
   /** The outcome of a check. */
   public enum Outcome {
@@ -357,20 +353,19 @@ public final class TakeOffCheck {
 
   /** Returns whether everything that could be in the way of an option is known. */
   public boolean isKnown(Option option) {
-    return knowledge.isComplete && gapsOf(option).isEmpty();
+    return gapsOf(option).isEmpty();
   }
 
-  /**
-   * Returns the flights whose volumes are not all known along an option's route. An answer about
-   * the blocks covers every route inside them, although the cells of the route's surroundings may
-   * reach beyond it.
-   */
-  public List<Finding> gapsOf(Option option) {
-    Predicate<Finding> isGap = each -> each.kind() == Kind.UNKNOWN;
-    List<Finding> gaps = find(FlightAirspace.exact(option.airspace().flown()), isGap);
-    return gaps.isEmpty() || !option.airspace().isBroad() || option.amends()
+  /** Returns what cannot be examined along an option's route. */
+  public Unexamined gapsOf(Option option) {
+    Unexamined gaps = unexaminedAlong(FlightAirspace.exact(option.airspace().flown()));
+    return gaps.flights().isEmpty() || !option.airspace().isBroad() || option.amends()
         ? gaps
-        : find(option.airspace(), gaps::contains);
+        : gaps.within(unexaminedAlong(option.airspace()));
+  }
+
+  private Unexamined unexaminedAlong(FlightAirspace airspace) {
+    return knowledge.traffic.unexaminedAlong(knowledge.flight.with(airspace, Timing.DECLARED));
   }
 
   private List<Finding> find(FlightAirspace airspace, Predicate<Finding> selected) {

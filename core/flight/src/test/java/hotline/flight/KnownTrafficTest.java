@@ -26,7 +26,7 @@ class KnownTrafficTest {
   private static final Source SOUTH = Source.of("south", TakeOffCheckTest.refOf(1));
 
   private static KnownTraffic trafficOf(KnownTraffic.Entry... entries) {
-    return new KnownTraffic("north", List.of(entries), MINIMA, GRANULARITY, 0);
+    return new KnownTraffic("north", List.of(entries), List.of(), MINIMA, GRANULARITY, 0);
   }
 
   private static FlownFlight flown(int number, List<ExactVolume> route, Timing timing) {
@@ -71,7 +71,9 @@ class KnownTrafficTest {
             .as("seed %d, delay %d", seed, us)
             .isEqualTo(conflicts);
         if (conflicts) {
-          assertThat(comparison.unknownAfter(us)).as("seed %d, delay %d", seed, us).hasSize(1);
+          assertThat(comparison.unexaminedAfter(us).flights())
+              .as("seed %d, delay %d", seed, us)
+              .hasSize(1);
         }
       }
     }

@@ -30,6 +30,7 @@ import hotline.planner.OtherFlight;
 import hotline.planner.OwnFlight;
 import hotline.planner.PlanningProblem;
 import hotline.testkit.GateTest;
+import hotline.text.Sentence;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -385,9 +386,14 @@ class TakeOffCheckTest {
         now(airspace, nowS),
         traffic,
         new TakeOffCheck.Knowledge(
-            new KnownTraffic("north", entries, traffic.minima(), GRANULARITY, us(nowS)),
+            new KnownTraffic(
+                "north",
+                entries,
+                isComplete ? List.of() : List.of(BlindSpot.ofFlights(Sentence.verbatim("silent"))),
+                traffic.minima(),
+                GRANULARITY,
+                us(nowS)),
             flown(refOf(0), airspace),
-            isComplete,
             List.of()));
   }
 

@@ -114,7 +114,8 @@ final class DecisionPages {
         needsAnswer,
         decision.questions,
         cautions,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns null if the route of a flight that is missing from the sheet is no longer readable. */
@@ -217,6 +218,7 @@ final class DecisionPages {
         preview.obstacles().forEach(each -> cautions.add(each.describe()));
         cautions.addAll(preview.describeLevelsForImport());
         remarks.addAll(cautions);
+        remarks.addAll(preview.gaps());
         Optional.ofNullable(preview.route()).ifPresent(remarks::add);
         if (preview.broad() != null) {
           remarks.add(Sentence.of("broad.declared", preview.broad().flight().words()));

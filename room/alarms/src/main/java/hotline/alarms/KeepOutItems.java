@@ -54,7 +54,7 @@ final class KeepOutItems {
       }
     }
     keepOuts.stream()
-        .filter(each -> each.check() == KeepOutCheck.TOO_MANY)
+        .filter(KeepOut::senderExceedsLimit)
         .map(KeepOut::from)
         .distinct()
         .forEach(party -> items.add(toUncheckedItem(party, keepOuts)));

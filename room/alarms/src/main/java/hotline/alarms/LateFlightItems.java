@@ -9,10 +9,11 @@ import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Creates the to-do items for this party's late flights, and for its flights that will meet. */
 final class LateFlightItems {
-  private static final int MEETINGS_MAX = 20;
+  private static final int MEETINGS_MAX = 100;
 
   private LateFlightItems() {}
 
@@ -23,12 +24,18 @@ final class LateFlightItems {
         .toList();
   }
 
-  /** Returns the first meetings that concern a flying aircraft, and are not intended. */
+  /**
+   * Returns the earliest meetings that concern a flying aircraft, and are not intended. If there
+   * are more, the last item counts them.
+   */
   static List<TodoItem> meetings(RuleContext context) {
-    return context.api().flightAttention().ownMeetings().stream()
-        .filter(each -> each.flying() && !each.intended())
-        .limit(MEETINGS_MAX)
-        .map(each -> toItem(each, context.now()))
+    List<OwnMeeting> all =
+        context.api().flightAttention().ownMeetings().stream()
+            .filter(each -> each.flying() && !each.intended())
+            .toList();
+    int listed = Math.min(all.size(), MEETINGS_MAX);
+    return IntStream.range(0, listed)
+        .mapToObj(i -> toItem(all.get(i), i == listed - 1 ? all.size() - listed : 0, context.now()))
         .toList();
   }
 
@@ -52,12 +59,14 @@ final class LateFlightItems {
         : item;
   }
 
-  private static TodoItem toItem(OwnMeeting meeting, Instant now) {
-    Sentence title =
+  private static TodoItem toItem(OwnMeeting meeting, int omittedCount, Instant now) {
+    Sentence pair =
         Sentence.of(
             "todo.own-conflict",
             new TitleNames.Identifier(meeting.firstName()),
             new TitleNames.Identifier(meeting.secondName()));
+    Sentence title =
+        omittedCount == 0 ? pair : Sentence.of("todo.own-conflict.more", pair, omittedCount);
     String key = "own-meeting:" + meeting.firstEntity() + "-" + meeting.secondEntity();
     return TodoItem.of(ItemKind.OWN_MEETING, key, meeting, title)
         .withTime(meeting.start())

@@ -263,7 +263,8 @@ class RightsTest {
             "duty",
             null,
             null,
-            words));
+            words,
+            false));
     line.pilotInstructions.add(
         new GuidanceApi.PilotInstruction("7", flight.entity(), "NOR1", words, null, false, words));
   }

@@ -342,7 +342,8 @@ final class SampleDangers {
             null,
             List.of(),
             new KeepOutViews.KeepOutEffect(List.of(), List.of(), List.of(), List.of()),
-            Sentence.EMPTY));
+            Sentence.EMPTY,
+            false));
   }
 
   /** Warns that NORn is about to enter that keep-out. */

@@ -37,7 +37,8 @@ final class SampleDraft {
         0,
         asSeenByOtherParties(seen),
         List.of(new NoticePreview.Opens("south", 1)),
-        600);
+        600,
+        List.of());
   }
 
   /**

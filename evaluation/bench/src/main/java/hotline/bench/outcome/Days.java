@@ -161,6 +161,7 @@ final class Days {
       return new KnownTraffic(
               "own",
               plans,
+              List.of(),
               TermsDefaults.SEPARATION.minimaWith(List.of()),
               TermsDefaults.GRANULARITY,
               0)

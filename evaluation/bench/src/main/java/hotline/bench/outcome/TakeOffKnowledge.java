@@ -67,9 +67,9 @@ final class TakeOffKnowledge {
               KnownTraffic.Source.of("own", each.id()), flown(each.id(), Timing.exactly(delayUs))));
     }
     return new TakeOffCheck.Knowledge(
-        new KnownTraffic("own", entries, day.terms.minima(), day.terms.granularity(), nowUs),
+        new KnownTraffic(
+            "own", entries, List.of(), day.terms.minima(), day.terms.granularity(), nowUs),
         flown(flight, Timing.DECLARED),
-        true,
         day.checkLevelsOf(flight).changesToOwnLevels());
   }
 

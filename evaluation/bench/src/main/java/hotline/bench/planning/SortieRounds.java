@@ -168,7 +168,7 @@ public final class SortieRounds {
         entries.add(
             new KnownTraffic.OtherFlight(
                 KnownTraffic.Source.of("other", each.notice()), each.volumes(), Timing.DECLARED)));
-    return new KnownTraffic("own", entries, MINIMA, TermsDefaults.GRANULARITY, 0);
+    return new KnownTraffic("own", entries, List.of(), MINIMA, TermsDefaults.GRANULARITY, 0);
   }
 
   private static Optional<StaySearch.Choice> moveStay(

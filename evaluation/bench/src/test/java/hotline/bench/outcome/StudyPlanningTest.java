@@ -172,9 +172,7 @@ class StudyPlanningTest extends StraightFlights {
         knowledge.among(day.problemOfFlight(day.all().getFirst(), OptionalLong.empty(), 0), 0);
     return known
         .traffic()
-        .compare(known.flight().with(FlightAirspace.exact(route)), 0, _ -> true)
-        .unknownAfter(0)
-        .findAny()
+        .unexaminedAlong(known.flight().with(FlightAirspace.exact(route)))
         .isEmpty();
   }
 

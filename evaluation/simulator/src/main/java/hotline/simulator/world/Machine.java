@@ -2,6 +2,7 @@ package hotline.simulator.world;
 
 import hotline.api.query.LineApi;
 import hotline.api.query.TodoApi;
+import hotline.node.base.CheckLimits;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.PeerEndpoints;
@@ -321,7 +322,8 @@ public final class Machine implements AutoCloseable {
                   SimSequencer::new,
                   _ -> openDatabaseConnection(),
                   SNAPSHOT_INTERVAL_ENTRIES,
-                  feedDriver));
+                  feedDriver,
+                  CheckLimits.DEFAULT));
       upSinceNs = world.eventQueue().nowNs();
       Optional<Sentence> recordClosedReason = node.api().urgentOnly();
       if (recordClosedReason.isPresent()) {

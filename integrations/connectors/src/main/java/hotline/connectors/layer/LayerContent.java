@@ -80,7 +80,7 @@ record LayerContent(String title, Instant madeAt, LineMode mode, List<MapFeature
       }
     }
     for (KeepOutViews.KeepOut keepOut : api.keepOuts().keepOutsInEffect()) {
-      isComplete &= keepOut.check() != KeepOutViews.KeepOutCheck.TOO_MANY;
+      isComplete &= !keepOut.senderExceedsLimit();
       if (MapFeatures.isDrawn(keepOut)) {
         features.addAll(
             drawOrOmit(

@@ -4,6 +4,8 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
+import hotline.node.base.CheckLimits;
+import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -120,7 +122,7 @@ public final class ConflictTracker {
   /** The pairs for which some of the other party's nearby volumes are still unknown. */
   private final Set<NoticePair> partlyComparedPairs = new HashSet<>();
 
-  private final NearestPairs nearestPairs = new NearestPairs(this::hasHadExactConflict);
+  private final NearestPairs nearestPairs;
 
   private final ConflictRequests requests;
 
@@ -128,13 +130,15 @@ public final class ConflictTracker {
    * Creates an empty tracker. The listener is called whenever the state of a pair of notices
    * changes. It is called with the tracker's lock held, so it must return quickly.
    */
-  public ConflictTracker(Consumer<PairState> pairStateListener) {
-    this(pairStateListener, new ConflictRequests());
+  public ConflictTracker(Consumer<PairState> pairStateListener, CheckLimits limits) {
+    this(pairStateListener, limits, new ConflictRequests());
   }
 
-  private ConflictTracker(Consumer<PairState> pairStateListener, ConflictRequests requests) {
+  private ConflictTracker(
+      Consumer<PairState> pairStateListener, CheckLimits limits, ConflictRequests requests) {
     this.pairStateListener = pairStateListener;
     this.requests = requests;
+    nearestPairs = new NearestPairs(this::hasHadExactConflict, limits.nearbyFlights());
   }
 
   /** Returns the CONFLICT messages about the tracked pairs. */
@@ -147,7 +151,7 @@ public final class ConflictTracker {
    * notices, and a copy of this tracker's current CONFLICT messages.
    */
   public ConflictTracker withPastState(List<PairState> pastStates) {
-    ConflictTracker past = new ConflictTracker(_ -> {}, requests.copy());
+    ConflictTracker past = new ConflictTracker(_ -> {}, CheckLimits.DEFAULT, requests.copy());
     pastStates.forEach(past::storePairState);
     return past;
   }
@@ -200,6 +204,17 @@ public final class ConflictTracker {
    */
   public synchronized SortedMap<String, Integer> incompletelyCheckedCountsByParty() {
     return nearestPairs.incompletelyCheckedCountsByParty();
+  }
+
+  /** Names the parties that have too many notices near this party's, if there are any. */
+  public Optional<Sentence> describeSkippedPairs() {
+    List<Sentence> parties =
+        incompletelyCheckedCountsByParty().entrySet().stream()
+            .map(each -> Sentence.of("notice.not-compared.party", each.getKey(), each.getValue()))
+            .toList();
+    return parties.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Sentence.of("notice.not-compared", parties));
   }
 
   /**

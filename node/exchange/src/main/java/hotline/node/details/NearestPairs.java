@@ -28,14 +28,11 @@ import java.util.function.Predicate;
  * <p>This class is not thread-safe.
  */
 final class NearestPairs {
-  /** The maximum number of one party's notices compared with each of this party's notices. */
-  static final int MAX_PAIRS_PER_NOTICE = 200;
-
   /**
-   * The approximate maximum number of pairs of notices that are compared between this party and one
-   * other party.
+   * The number of pairs with one other party from which each of this party's notices gets only an
+   * equal share of that number. The total therefore stays below about twice as many.
    */
-  static final int MAX_PAIRS_PER_PARTY = 20_000;
+  private static final int MAX_PAIRS_PER_PARTY = 20_000;
 
   private static final int MIN_PAIRS_PER_NOTICE = 5;
 
@@ -71,23 +68,28 @@ final class NearestPairs {
 
   private final Set<NoticeAndParty> groupsOverPairLimit = new HashSet<>();
 
+  private final Map<String, Integer> pairCountByParty = new HashMap<>();
   private final Predicate<NoticePair> hasEverConflicted;
+  private final int pairsPerNoticeMax;
 
   /**
    * Creates a selector with no notices.
    *
    * @param hasEverConflicted tests whether a conflict has ever been found between the two notices
    *     of a pair
+   * @param pairsPerNoticeMax the number of one party's notices that are compared with each of this
+   *     party's notices
    */
-  NearestPairs(Predicate<NoticePair> hasEverConflicted) {
+  NearestPairs(Predicate<NoticePair> hasEverConflicted, int pairsPerNoticeMax) {
+    this.pairsPerNoticeMax = pairsPerNoticeMax;
     this.hasEverConflicted = hasEverConflicted;
   }
 
   private int pairLimitPerNotice(String party) {
-    return Math.clamp(
-        MAX_PAIRS_PER_PARTY / Math.max(1, ownNoticeCountByParty.getOrDefault(party, 0)),
-        MIN_PAIRS_PER_NOTICE,
-        MAX_PAIRS_PER_NOTICE);
+    int share = MAX_PAIRS_PER_PARTY / Math.max(1, ownNoticeCountByParty.getOrDefault(party, 0));
+    return pairCountByParty.getOrDefault(party, 0) < MAX_PAIRS_PER_PARTY
+        ? pairsPerNoticeMax
+        : Math.min(Math.max(share, MIN_PAIRS_PER_NOTICE), pairsPerNoticeMax);
   }
 
   /** Selects the notices to compare with {@code own} from all those that are close to it. */
@@ -127,14 +129,16 @@ final class NearestPairs {
   }
 
   private void addPair(Notice own, Notice other) {
-    selectedCandidates
-        .computeIfAbsent(
-            new NoticeAndParty(own.entity(), other.party()),
-            group -> {
-              ownNoticeCountByParty.merge(group.party(), 1, Integer::sum);
-              return new TreeSet<>();
-            })
-        .add(Candidate.of(own, other));
+    boolean isNew =
+        selectedCandidates
+            .computeIfAbsent(
+                new NoticeAndParty(own.entity(), other.party()),
+                group -> {
+                  ownNoticeCountByParty.merge(group.party(), 1, Integer::sum);
+                  return new TreeSet<>();
+                })
+            .add(Candidate.of(own, other));
+    pairCountByParty.merge(other.party(), isNew ? 1 : 0, Integer::sum);
   }
 
   /**
@@ -177,10 +181,11 @@ final class NearestPairs {
   void remove(NoticePair pair, String party) {
     NoticeAndParty group = new NoticeAndParty(pair.own(), party);
     NavigableSet<Candidate> current = selectedCandidates.get(group);
-    if (current != null
-        && current.removeIf(each -> each.other().equals(pair.other()))
-        && current.isEmpty()) {
-      removeGroup(group);
+    if (current != null && current.removeIf(each -> each.other().equals(pair.other()))) {
+      pairCountByParty.merge(party, -1, Integer::sum);
+      if (current.isEmpty()) {
+        removeGroup(group);
+      }
     }
   }
 
@@ -191,7 +196,9 @@ final class NearestPairs {
   }
 
   private void removeGroup(NoticeAndParty group) {
-    if (selectedCandidates.remove(group) != null) {
+    NavigableSet<Candidate> removed = selectedCandidates.remove(group);
+    if (removed != null) {
+      pairCountByParty.merge(group.party(), -removed.size(), Integer::sum);
       ownNoticeCountByParty.merge(group.party(), -1, Integer::sum);
     }
     groupsOverPairLimit.remove(group);

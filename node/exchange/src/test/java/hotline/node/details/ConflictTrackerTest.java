@@ -13,6 +13,7 @@ import hotline.line.base.EntityId;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
+import hotline.node.base.CheckLimits;
 import hotline.node.details.ConflictTracker.ConflictAssessment;
 import hotline.node.details.ConflictTracker.NoticePair;
 import hotline.node.details.ConflictTracker.PairState;
@@ -34,9 +35,10 @@ import org.junit.jupiter.api.Test;
  * notices. If too many overlap it, only the nearest are compared, and the omission is reported.
  */
 class ConflictTrackerTest {
-  private static final int SOUTH_NOTICE_COUNT = 3 * NearestPairs.MAX_PAIRS_PER_NOTICE;
+  private static final int PAIRS_MAX = CheckLimits.DEFAULT.nearbyFlights();
+  private static final int SOUTH_NOTICE_COUNT = 3 * PAIRS_MAX;
 
-  private final ConflictTracker tracker = new ConflictTracker(_ -> {});
+  private final ConflictTracker tracker = new ConflictTracker(_ -> {}, CheckLimits.DEFAULT);
   private final Notice ownNotice = notice("north", 0, 0);
 
   private Conflict conflictWith(Notice otherNotice) {
@@ -117,10 +119,10 @@ class ConflictTrackerTest {
   @Test
   void nearestNoticesAreComparedRegardlessOfArrivalOrder() {
     shuffledSouthNotices().forEach(each -> tracker.updateOtherNotice(each, List.of(ownNotice)));
-    assertThat(comparedNoticeIds()).isEqualTo(nearestNoticeIds(NearestPairs.MAX_PAIRS_PER_NOTICE));
+    assertThat(comparedNoticeIds()).isEqualTo(nearestNoticeIds(PAIRS_MAX));
     assertThat(tracker.incompletelyCheckedCountsByParty()).containsExactly(Map.entry("south", 1));
 
-    ConflictTracker rebuilt = new ConflictTracker(_ -> {});
+    ConflictTracker rebuilt = new ConflictTracker(_ -> {}, CheckLimits.DEFAULT);
     rebuilt.updateOwnNotice(ownNotice, shuffledSouthNotices());
     assertThat(rebuilt.allPairStates().stream().map(PairState::pair).collect(Collectors.toSet()))
         .isEqualTo(
@@ -141,14 +143,12 @@ class ConflictTrackerTest {
     tracker.updateOwnNotice(ownNotice, southNotices);
     assertThat(tracker.noticesWithRoomForMorePairs()).isEmpty();
 
-    nearestNoticeIds(NearestPairs.MAX_PAIRS_PER_NOTICE / 2).forEach(tracker::endNotice);
+    nearestNoticeIds(PAIRS_MAX / 2).forEach(tracker::endNotice);
     assertThat(tracker.noticesWithRoomForMorePairs()).containsExactly(ownNotice.entity());
-    southNotices.removeIf(
-        each -> nearestNoticeIds(NearestPairs.MAX_PAIRS_PER_NOTICE / 2).contains(each.entity()));
-    tracker.updateOwnNotice(
-        ownNotice, southNotices.stream().limit(NearestPairs.MAX_PAIRS_PER_NOTICE).toList());
+    southNotices.removeIf(each -> nearestNoticeIds(PAIRS_MAX / 2).contains(each.entity()));
+    tracker.updateOwnNotice(ownNotice, southNotices.stream().limit(PAIRS_MAX).toList());
 
-    assertThat(comparedNoticeIds()).hasSize(NearestPairs.MAX_PAIRS_PER_NOTICE);
+    assertThat(comparedNoticeIds()).hasSize(PAIRS_MAX);
     assertThat(tracker.incompletelyCheckedCountsByParty()).isEmpty();
     assertThat(tracker.noticesWithRoomForMorePairs()).isEmpty();
   }
@@ -165,8 +165,6 @@ class ConflictTrackerTest {
     List<Notice> all = new ArrayList<>(shuffledSouthNotices());
     all.add(far);
     tracker.updateOwnNotice(ownNotice, all);
-    assertThat(comparedNoticeIds())
-        .contains(far.entity())
-        .hasSize(NearestPairs.MAX_PAIRS_PER_NOTICE + 1);
+    assertThat(comparedNoticeIds()).contains(far.entity()).hasSize(PAIRS_MAX + 1);
   }
 }

@@ -227,7 +227,12 @@ public final class RequestService implements Closeable {
             detailExchange,
             services.notices,
             flown,
-            services.conflicts.arrangedFlights());
+            services.conflicts.arrangedFlights(),
+            () ->
+                RecordGaps.blindSpotsOf(
+                    services.recordService.sequencerState(),
+                    context.warnings().activeWarnings(),
+                    context));
     var dangers = new NearbyDangers(context, urgentMessages, collector);
     planning =
         new PlanningService(
@@ -290,14 +295,8 @@ public final class RequestService implements Closeable {
             keys,
             services.watches);
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
-    outlooks =
-        new OutlookService(
-            planner,
-            services.notices,
-            planning,
-            () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
-    flightChecks =
-        new FlightCheckService(context, lineSummary, planning, planner.advisor(), guidance);
+    outlooks = new OutlookService(planner, services.notices, planning);
+    flightChecks = new FlightCheckService(context, planning, planner.advisor(), guidance);
     takeOffList =
         new TakeOffList(context, context.changes(), store, services.notices, traffic::picture);
     takeOffs =

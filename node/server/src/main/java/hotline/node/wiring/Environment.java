@@ -1,5 +1,6 @@
 package hotline.node.wiring;
 
+import hotline.node.base.CheckLimits;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.cache.CacheFolder;
@@ -28,6 +29,7 @@ import java.util.function.Function;
  * @param databaseOpener opens the node's private databases
  * @param snapshotInterval the number of entries between two snapshots of the state
  * @param feedDriver supplies the input of the node's traffic feeds
+ * @param limits the limits of the checks, which tests lower
  */
 public record Environment(
     InstantSource clock,
@@ -38,7 +40,8 @@ public record Environment(
     Sequencer.Factory sequencerFactory,
     NodeDatabase.Opener databaseOpener,
     int snapshotInterval,
-    FeedDriver feedDriver) {
+    FeedDriver feedDriver,
+    CheckLimits limits) {
   /** Creates an environment whose traffic feeds read their configured sources. */
   public Environment(
       InstantSource clock,
@@ -58,7 +61,8 @@ public record Environment(
         sequencerFactory,
         databaseOpener,
         snapshotInterval,
-        FeedDriver.OWN_THREAD);
+        FeedDriver.OWN_THREAD,
+        CheckLimits.DEFAULT);
   }
 
   /** Creates an environment with real threads, sequencer and database. */
@@ -89,7 +93,8 @@ public record Environment(
         factory,
         databaseOpener,
         snapshotInterval,
-        feedDriver);
+        feedDriver,
+        limits);
   }
 
   /**
@@ -106,7 +111,8 @@ public record Environment(
         sequencerFactory,
         databaseOpener,
         snapshotInterval,
-        feedDriver);
+        feedDriver,
+        limits);
   }
 
   /** Returns the production environment. */

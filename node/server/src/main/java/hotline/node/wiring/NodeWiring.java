@@ -180,12 +180,7 @@ final class NodeWiring implements Closeable {
       accessWithoutRecord =
           new UrgentWiring.RecordAccess(
               placeholder, keyring, RecordWiring.UNAVAILABLE_SUBMITTER, false, () -> {});
-      MessageLedger ledger =
-          resources.register(
-              new MessageLedger(
-                  data.resolve("messages.db"),
-                  environment.databaseOpener(),
-                  environment.threads()::nanoTime));
+      MessageLedger ledger = resources.register(UrgentWiring.createLedger(data, environment));
       this.urgentWiring =
           new UrgentWiring(
               peerClocks,
@@ -221,7 +216,8 @@ final class NodeWiring implements Closeable {
                   urgentWiring::keyring,
                   placeholder::facts,
                   urgent,
-                  ledger),
+                  ledger,
+                  environment.limits()),
               new KeepOutService(
                   this::currentKeepOutServices, peerClocks, data, environment.threads()),
               new ReloadableTerrain(config.terrain()),

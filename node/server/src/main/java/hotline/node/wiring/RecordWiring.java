@@ -215,7 +215,8 @@ final class RecordWiring implements Closeable {
         base.terrain(),
         base.keepOuts(),
         RecordView.live(record, confirmations, directStore, environment.clock()),
-        base.points());
+        base.points(),
+        environment.limits());
   }
 
   /**

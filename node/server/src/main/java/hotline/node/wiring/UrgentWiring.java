@@ -23,6 +23,7 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -219,5 +220,13 @@ final class UrgentWiring implements UrgentLane.LaneContext, Submitter {
   @Override
   public Threads threads() {
     return threads;
+  }
+
+  static MessageLedger createLedger(Path data, Environment environment) {
+    return new MessageLedger(
+        data.resolve("messages.db"),
+        environment.databaseOpener(),
+        environment.threads()::nanoTime,
+        environment.limits());
   }
 }

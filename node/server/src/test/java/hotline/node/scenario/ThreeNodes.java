@@ -15,6 +15,7 @@ import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Times;
 import hotline.line.terms.Zone;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.HeadlessNodes;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.NodeConfig;
@@ -136,7 +137,8 @@ public final class ThreeNodes implements AutoCloseable {
                 time.adapt(DirectSequencer.factoryForCurrentSuite()),
                 NodeDatabase.Opener.FILE_OPENER,
                 CacheFolder.SNAPSHOT_INTERVAL_ENTRIES,
-                time.feedDriver(() -> config(party).traffic()))));
+                time.feedDriver(() -> config(party).traffic()),
+                CheckLimits.DEFAULT)));
   }
 
   public void stop(String party) throws IOException {

@@ -24,6 +24,7 @@ import hotline.line.terms.Seats;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.HeadlessNodes;
 import hotline.node.base.StepThreads;
 import hotline.node.base.Threads;
@@ -216,6 +217,9 @@ public final class TwoNodes implements AutoCloseable {
     return this;
   }
 
+  /** The limits of the nodes that are started afterwards. */
+  public volatile CheckLimits limits = CheckLimits.DEFAULT;
+
   /** Whether nodes that start from now on serve HTTP. */
   public volatile boolean servesHttp;
 
@@ -292,7 +296,8 @@ public final class TwoNodes implements AutoCloseable {
                 time.adapt(sequencerFactory),
                 NodeDatabase.Opener.FILE_OPENER,
                 snapshotIntervalEntries,
-                time.feedDriver(() -> config(party).traffic())));
+                time.feedDriver(() -> config(party).traffic()),
+                limits));
     nodes.put(party, node);
     return node;
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,12 +31,6 @@ import org.jspecify.annotations.Nullable;
  * to which {@link OpenGroup} it belongs.
  */
 public final class LedgerTables implements Closeable {
-  /**
-   * The number of messages that are loaded as samples from each end of a group of open messages.
-   * This many of the oldest and this many of the newest are loaded.
-   */
-  private static final int SAMPLE_MESSAGES_PER_GROUP_END = 100;
-
   private static final List<String> SCHEMA_STATEMENTS =
       List.of(
           """
@@ -343,7 +338,13 @@ public final class LedgerTables implements Closeable {
         limit);
   }
 
-  List<OpenGroup> readOpenGroups() throws IOException {
+  /**
+   * Reads the groups of open messages.
+   *
+   * @param samplesPerEnd returns how many of a group's oldest messages are loaded, and how many of
+   *     its newest, given its key
+   */
+  List<OpenGroup> readOpenGroups(ToIntFunction<String> samplesPerEnd) throws IOException {
     List<OpenGroup> groups = new ArrayList<>();
     for (OpenGroup each :
         database.read(
@@ -356,14 +357,12 @@ public final class LedgerTables implements Closeable {
                     row.getLong(3),
                     row.getLong(4),
                     List.of()))) {
+      int perEnd = samplesPerEnd.applyAsInt(each.key());
       List<LedgerMessage> samples =
-          new ArrayList<>(
-              readGroupMembers(each.key(), each.through(), 0, SAMPLE_MESSAGES_PER_GROUP_END));
-      if (each.count() > SAMPLE_MESSAGES_PER_GROUP_END) {
-        long newest =
-            Math.max(SAMPLE_MESSAGES_PER_GROUP_END, each.count() - SAMPLE_MESSAGES_PER_GROUP_END);
-        samples.addAll(
-            readGroupMembers(each.key(), each.through(), newest, SAMPLE_MESSAGES_PER_GROUP_END));
+          new ArrayList<>(readGroupMembers(each.key(), each.through(), 0, perEnd));
+      if (each.count() > perEnd) {
+        long newest = Math.max(perEnd, each.count() - perEnd);
+        samples.addAll(readGroupMembers(each.key(), each.through(), newest, perEnd));
       }
       groups.add(new OpenGroup(each.key(), each.stage(), each.count(), each.through(), samples));
     }

@@ -3,6 +3,7 @@ package hotline.node.ledger;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
+import hotline.node.base.CheckLimits;
 import hotline.node.store.NodeDatabase;
 import hotline.node.urgent.UrgentLane;
 import hotline.record.statement.Statement;
@@ -78,6 +79,7 @@ public final class MessageLedger implements Closeable {
   private final Path file;
   private final NodeDatabase.Opener opener;
   private final LongSupplier nanoTime;
+  private final CheckLimits limits;
 
   /**
    * The urgent statements that are queued for writing and are not yet included in the summary of
@@ -93,7 +95,9 @@ public final class MessageLedger implements Closeable {
   private volatile boolean hasBeenOpened;
   private volatile long updatedNs;
 
-  public MessageLedger(Path file, NodeDatabase.Opener opener, LongSupplier nanoTime) {
+  public MessageLedger(
+      Path file, NodeDatabase.Opener opener, LongSupplier nanoTime, CheckLimits limits) {
+    this.limits = limits;
     this.nanoTime = nanoTime;
     this.file = file;
     this.opener = opener;
@@ -179,7 +183,9 @@ public final class MessageLedger implements Closeable {
   public void publishSummary(Set<StatementId> changedIds, Predicate<StatementId> isInLane)
       throws IOException {
     LedgerTables open = openTables();
-    List<OpenGroup> groups = open.readOpenGroups();
+    List<OpenGroup> groups =
+        open.readOpenGroups(
+            key -> OpenGroup.isOfKeepOuts(key) ? limits.keepOuts() : limits.messages());
     Map<StatementId, LedgerMessage> samples = new HashMap<>();
     groups.forEach(group -> group.samples().forEach(m -> samples.put(m.statement().id(), m)));
     Map<StatementId, LedgerMessage> reviewed = new HashMap<>(summary.reviewed());

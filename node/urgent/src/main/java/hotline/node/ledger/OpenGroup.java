@@ -19,6 +19,19 @@ public record OpenGroup(
    */
   public static final int MAX_INDIVIDUALLY_LISTED_MESSAGES = 4;
 
+  /** The kind in the key of a group of keep-outs. */
+  public static final String KEEP_OUT_KIND = "keep-out";
+
+  /** Returns whether a key, which begins with the mode and the kind, is that of keep-outs. */
+  public static boolean isOfKeepOuts(String key) {
+    return key.startsWith(KEEP_OUT_KIND + "-", key.indexOf('-') + 1);
+  }
+
+  /** Returns whether the samples contain every message of the group. */
+  public boolean isWhollySampled() {
+    return count <= samples.size();
+  }
+
   public boolean isFlood() {
     return count > MAX_INDIVIDUALLY_LISTED_MESSAGES;
   }

@@ -68,6 +68,11 @@ public final class MessageGroups {
     return toViews(groups.values());
   }
 
+  /** Returns every message that is in memory, however long its group is. */
+  Stream<MessageStatus> stream() {
+    return groups.values().stream().flatMap(List::stream);
+  }
+
   private List<MessagingViews.Message> toViews(Collection<List<MessageStatus>> listed) {
     return builder.toViews(
         listed.stream()

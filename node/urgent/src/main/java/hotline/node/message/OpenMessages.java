@@ -7,6 +7,7 @@ import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageMeaning;
 import hotline.node.base.Micros;
+import hotline.node.ledger.OpenGroup;
 import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import java.time.Duration;
@@ -127,7 +128,7 @@ public final class OpenMessages {
   public String groupKey(MessageStatus message, FloodStage stage) {
     String kind =
         StandingStops.keepOutOf(message).isPresent()
-            ? "keep-out"
+            ? OpenGroup.KEEP_OUT_KIND
             : messageFinder.findMessageLiftedBy(message).isPresent()
                 ? "lifting"
                 : message.body().kind().name();

@@ -1,5 +1,6 @@
 package hotline.node.message;
 
+import hotline.airspace.TimeInterval;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.NodeQueries;
 import hotline.api.view.MessageAlarm;
@@ -8,9 +9,11 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.OpenItems;
 import hotline.api.view.OpenItems.FloodStage;
 import hotline.api.view.Views;
+import hotline.line.body.Kind;
 import hotline.line.message.LiftText;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.Micros;
 import hotline.node.facts.Confirmations;
 import hotline.node.facts.LineMembers;
@@ -26,10 +29,15 @@ import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,6 +66,7 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
   private final MessageFinder messageFinder;
   public final StandingStops standingStops;
   private final MessageViewBuilder builder;
+  private final CheckLimits limits;
 
   public OpenUrgentMessages(
       String party,
@@ -66,7 +75,9 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
       Supplier<LineMembers> keyring,
       Supplier<RecordFacts> facts,
       UrgentLane lane,
-      MessageLedger ledger) {
+      MessageLedger ledger,
+      CheckLimits limits) {
+    this.limits = limits;
     archive = new MemoryArchive(facts, ledger);
     sources = new MessageSources(party, mode, clock, keyring, facts, lane, ledger, archive, null);
     messageFinder = new MessageFinder(sources);
@@ -130,9 +141,76 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
    * Returns the keep-outs of the node's mode that this party has sent or received, and that are
    * neither lifted nor replaced, oldest first.
    */
-  public List<MessageStatus> keepOutsInEffect() {
+  public Recalled<MessageStatus> keepOutsInEffect() {
     OpenMessages open = new OpenMessages(sources, messageFinder, Set.of());
-    return standingStops.currentKeepOuts().stream().filter(open::isOpen).toList();
+    return new Recalled<>(
+        standingStops.currentKeepOuts().stream().filter(open::isOpen).toList(),
+        sendersOfPartialGroups(group -> OpenGroup.isOfKeepOuts(group.key())));
+  }
+
+  /**
+   * Returns each open STOP and DISTRESS, and each WARNING that was signed in a period, whether it
+   * is open or not. Only the sender's own alarms can displace one of them from memory.
+   *
+   * @param isWanted selects the messages by their ids, before they are described
+   */
+  public Recalled<MessagingViews.Message> dangers(TimeInterval recent, Predicate<String> isWanted) {
+    // The state of the line drops a party's oldest messages of any kind, but the lane does not.
+    List<Statement> alarms =
+        Stream.concat(
+                sources.lane().ownStatements().stream().filter(each -> isRecentAlarm(each, recent)),
+                sources.lane().findReceived(each -> isRecentAlarm(each, recent)).stream()
+                    .map(UrgentLane.ArrivedStatement::statement))
+            .toList();
+    Map<StatementId, MessageStatus> found = new LinkedHashMap<>();
+    Stream.of(
+            alarms.stream().flatMap(each -> find(each.id()).stream()),
+            messageFinder.findMessages(
+                each -> each.kind() == Kind.WARNING && isWithin(each.saidUs(), recent), _ -> false),
+            messageFinder
+                .sampleMessagesFromLedger()
+                .filter(each -> each.body().kind() == Kind.WARNING)
+                .map(messageFinder::statusFromLedger))
+        .flatMap(each -> each)
+        .filter(each -> each.body().kind() == Kind.WARNING && isWithin(each.signedAtUs(), recent))
+        .forEach(each -> found.putIfAbsent(each.id(), each));
+    groups().stream()
+        .filter(each -> LiftText.staysInEffectUntilLifted(each.body().kind()))
+        .forEach(each -> found.put(each.id(), each));
+    SortedSet<String> flooding = sendersOfPartialGroups(OpenUrgentMessages::isOfPlainAlarms);
+    alarms.stream()
+        .collect(Collectors.groupingBy(it -> it.header().chain().party(), Collectors.counting()))
+        .forEach((party, count) -> {
+          if (count > limits.messages()) {
+            flooding.add(party);
+          }
+        });
+    return new Recalled<>(
+        toViews(found.values().stream().filter(it -> isWanted.test(it.id().toString())).toList()),
+        flooding);
+  }
+
+  /** A keep-out does not count, because the lane has a separate budget for keep-outs. */
+  private static boolean isRecentAlarm(Statement statement, TimeInterval recent) {
+    return isWithin(statement.header().timeUs(), recent) && UrgentLane.isPlainAlarm(statement);
+  }
+
+  private static boolean isWithin(long timeUs, TimeInterval period) {
+    return period.startUs() < timeUs && timeUs < period.endUs();
+  }
+
+  private static boolean isOfPlainAlarms(OpenGroup group) {
+    return UrgentLane.isPlainAlarm(group.samples().getFirst().statement());
+  }
+
+  /** Returns the senders of the selected groups of which the ledger's summary holds only a part. */
+  private SortedSet<String> sendersOfPartialGroups(Predicate<OpenGroup> isSelected) {
+    return sources.ledgerSummary().groups().stream()
+        .filter(group -> !group.isWhollySampled() && isSelected.test(group))
+        .map(group -> group.samples().getFirst().statement().header())
+        .filter(header -> header.mode() == sources.mode())
+        .map(header -> header.chain().party())
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /**

@@ -574,6 +574,11 @@ public final class UrgentLane implements Closeable {
     return store.ownStatements();
   }
 
+  /** Returns whether a statement is of a kind that raises an alarm, and is not a keep-out. */
+  public static boolean isPlainAlarm(Statement statement) {
+    return SendPriority.of(statement) == SendPriority.ALARM;
+  }
+
   public Optional<Statement> findOwnStatement(StatementId id) {
     return store.findOwnStatement(id);
   }

@@ -3,6 +3,7 @@ package hotline.api.view;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The parts of an import's review that only the console receives. */
@@ -19,6 +20,7 @@ public final class ImportViews {
    * @param cautions the item's notes that concern its safety or the terms
    * @param meetings the names of this party's other flights that it meets, whether they are
    *     declared or in the same file; null if they are not known
+   * @param gaps the reasons why it may have further conflicts
    */
   public record ItemDetails(
       @Nullable EnteredFlight route,
@@ -27,12 +29,25 @@ public final class ImportViews {
       boolean needsAnswer,
       List<PlaceQuestion> questions,
       List<Sentence> cautions,
-      @Nullable List<String> meetings) {
+      @Nullable List<String> meetings,
+      List<Sentence> gaps) {
     public static final ItemDetails NONE =
-        new ItemDetails(null, null, List.of(), false, List.of(), List.of(), null);
+        new ItemDetails(null, null, List.of(), false, List.of(), List.of(), null, List.of());
 
     public ItemDetails withMeetings(@Nullable List<String> found) {
-      return new ItemDetails(route, start, places, needsAnswer, questions, cautions, found);
+      return new ItemDetails(route, start, places, needsAnswer, questions, cautions, found, gaps);
+    }
+
+    public ItemDetails withGaps(List<Sentence> further) {
+      return new ItemDetails(
+          route,
+          start,
+          places,
+          needsAnswer,
+          questions,
+          cautions,
+          meetings,
+          Stream.concat(gaps.stream(), further.stream()).toList());
     }
   }
 

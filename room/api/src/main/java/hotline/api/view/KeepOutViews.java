@@ -110,6 +110,8 @@ public final class KeepOutViews {
    *     check} is {@code CHECKED}
    * @param affected null unless {@code check} is {@code CHECKED}
    * @param summary states what is affected, or why that is not known
+   * @param senderExceedsLimit whether its sender has more keep-outs than this node checks. They may
+   *     not all be listed, and no flight is called clear
    */
   public record KeepOut(
       String id,
@@ -124,7 +126,8 @@ public final class KeepOutViews {
       @Nullable String stoppedBy,
       @Nullable List<String> flights,
       @Nullable KeepOutEffect affected,
-      Sentence summary) {}
+      Sentence summary,
+      boolean senderExceedsLimit) {}
 
   /**
    * What a keep-out means for this party. It is never sent to another party.

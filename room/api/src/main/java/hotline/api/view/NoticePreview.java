@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param levels whether the flight is in another party's levels; null if it is known not to be
  * @param terrain a caution that names known terrain above a level leg or a stay; null if none is
  *     known
+ * @param gaps the reasons why flights or keep-outs may be missing, so that the flight is not known
+ *     to be clear
  */
 public record NoticePreview(
     List<Crossing> crossings,
@@ -40,7 +42,9 @@ public record NoticePreview(
     @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadPreview broad,
     @Nullable Sentence disclosure,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LevelFinding levels,
-    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Sentence terrain) {
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Sentence terrain,
+    List<Sentence> gaps) {
+
   /** The key of the note in an import's review that known terrain is above a flight. */
   public static final String TERRAIN_IMPORT_KEY = "terrain.above.import";
 
@@ -51,7 +55,8 @@ public record NoticePreview(
       int more,
       FlightViews.Notice seen,
       List<Opens> opens,
-      long leadSeconds) {
+      long leadSeconds,
+      List<Sentence> gaps) {
     this(
         crossings,
         conflicts,
@@ -64,7 +69,8 @@ public record NoticePreview(
         null,
         Sentence.of("broad.obtains.exact"),
         null,
-        null);
+        null,
+        gaps);
   }
 
   /**
@@ -84,7 +90,8 @@ public record NoticePreview(
         broad,
         disclosure,
         levels,
-        terrain);
+        terrain,
+        gaps);
   }
 
   /** Returns a copy of this preview with the given obstacles. */
@@ -101,7 +108,8 @@ public record NoticePreview(
         broad,
         disclosure,
         levels,
-        terrain);
+        terrain,
+        gaps);
   }
 
   /**
@@ -121,7 +129,8 @@ public record NoticePreview(
         broad,
         disclosure,
         finding,
-        terrainCaution.isEmpty() ? null : terrainCaution);
+        terrainCaution.isEmpty() ? null : terrainCaution,
+        gaps);
   }
 
   /** Returns the findings about the terrain and the allocated levels, as notes of an import. */
@@ -146,7 +155,8 @@ public record NoticePreview(
         blocks,
         Sentence.of("broad.obtains.broad"),
         levels,
-        terrain);
+        terrain,
+        gaps);
   }
 
   /**

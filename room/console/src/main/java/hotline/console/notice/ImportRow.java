@@ -61,11 +61,14 @@ public record ImportRow(
     boolean isPreselected = row == null ? remarks.isEmpty() : row.preselected();
     remarkOnStart(page, item, details).forEach(remarks::add);
     remarkOnMeetings(details.meetings()).forEach(remarks::add);
+    if (item.declare() != null) {
+      details.gaps().forEach(each -> remarks.add(ImportRemark.of(Gravity.CAUTION, each)));
+    }
     if (lacksRate(details.route())) {
       remarks.add(ImportRemark.of(Gravity.NOTE, Sentence.of("review.no-rate")));
     }
     item.notes().stream()
-        .filter(note -> !details.cautions().contains(note))
+        .filter(note -> !details.cautions().contains(note) && !details.gaps().contains(note))
         .flatMap(ImportRemark::ofNote)
         .forEach(remarks::add);
     return new ImportRow(
@@ -189,7 +192,7 @@ public record ImportRow(
    * party's volumes are not known.
    */
   public String conflictCount() {
-    if (conflicts == null) {
+    if (conflicts == null || (conflicts.isEmpty() && !details.gaps().isEmpty())) {
       return "?";
     }
     boolean isExact = conflicts.stream().allMatch(each -> each.certainty() == Certainty.EXACT);

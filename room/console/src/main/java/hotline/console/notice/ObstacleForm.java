@@ -119,6 +119,9 @@ public final class ObstacleForm {
     for (FlightObstacle each : check.preview().obstacles()) {
       summary = summary.replace(each.describe(), Sentence.EMPTY);
     }
+    for (Sentence each : check.preview().gaps()) {
+      summary = summary.replace(each, Sentence.EMPTY);
+    }
     Sentence terrain = check.preview().terrain();
     return terrain == null ? summary : summary.replace(terrain, Sentence.EMPTY);
   }

@@ -41,7 +41,8 @@ class NothingToDoTest {
             null,
             null,
             null,
-            Sentence.EMPTY);
+            Sentence.EMPTY,
+            false);
     return TodoItem.of(ItemKind.KEEP_OUT, "keep-out:1", keepOut, Sentence.EMPTY);
   }
 

@@ -9,13 +9,11 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
-import hotline.api.view.UrgentProfile;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
 import hotline.node.service.common.NoticeText;
-import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.guidance.GuidanceService;
@@ -24,6 +22,7 @@ import hotline.node.service.notice.PlanningService;
 import hotline.node.service.plan.FlightAdvisor;
 import hotline.record.statement.Mode;
 import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,22 +31,20 @@ import java.util.stream.Collectors;
 
 /** Checks a flight for conflicts before it is declared. This class is thread-safe. */
 public final class FlightCheckService implements NodeQueries.FlightCheckQueries {
-  private static final int LIVE_FLIGHTS_NAMED_MAX = 10;
 
   private final ViewContext context;
-  private final NodeQueries.LineSummaryQueries lineSummary;
+
   private final PlanningService planning;
   private final FlightAdvisor advisor;
   private final GuidanceService guidance;
 
   public FlightCheckService(
       ViewContext context,
-      NodeQueries.LineSummaryQueries lineSummary,
       PlanningService planning,
       FlightAdvisor advisor,
       GuidanceService guidance) {
     this.context = context;
-    this.lineSummary = lineSummary;
+
     this.planning = planning;
     this.advisor = advisor;
     this.guidance = guidance;
@@ -60,9 +57,6 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
           SigningKeyCheck.notAPartyRefusal(context.keyring(), context.party()));
     }
     DraftedFlight flight = planning.parseDraftFlight(request);
-    if (RecordGaps.isNotRecording(lineSummary.line())) {
-      throw incompleteCheckException(Sentence.of("notice.check.not-recording"));
-    }
     FlightAdvisor.Advice advice = findConflictsAndAlternative(flight, request);
     Map<Notice, Conflict> conflicts =
         advice.conflicts().stream()
@@ -70,12 +64,6 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
                 Collectors.toMap(
                     FlightAdvisor.FoundConflict::other, FlightAdvisor.FoundConflict::conflict));
 
-    // The check sends no enquiry to a party that has no notice nearby, and so would not notice that
-    // the party is unreachable. Test reachability separately.
-    List<String> unreachable = RecordGaps.unreachableParties(lineSummary.line(), context.parties());
-    if (!unreachable.isEmpty() && conflicts.isEmpty()) {
-      throw incompleteCheckException(Sentence.of("notice.check.silent", unreachable));
-    }
     Function<FlightAdvisor.Alternative, FlightCheck.FreeAlternative> describer =
         move ->
             AlternativeRequests.toFreeAlternative(
@@ -118,15 +106,18 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!live.isEmpty()) {
       summary = withCaution(summary, Sentence.of("notice.check.live-flights", live));
     }
-    if (!unreachable.isEmpty()) {
-      summary = summary.followedBy(Sentence.of("notice.check.silent", unreachable));
+    boolean meetsNothing = preview.conflicts().isEmpty() && preview.obstacles().isEmpty();
+    // The urgent profile is permanent, so it does not refuse every check, as other gaps do.
+    List<Sentence> gaps = new ArrayList<>(advice.gaps());
+    context.config().urgentProfile().ifPresent(profile -> gaps.remove(profile.sentence()));
+    if (meetsNothing && !gaps.isEmpty()) {
+      throw incompleteCheckException(Sentence.join(" ", gaps));
     }
-    Optional<UrgentProfile> profile = context.config().urgentProfile();
-    if (profile.isPresent()) {
-      summary = withCaution(summary, profile.get().sentence());
+    for (Sentence each : advice.gaps()) {
+      summary = withCaution(summary, each);
     }
     return new FlightCheck(
-        profile.isEmpty() && preview.conflicts().isEmpty() && preview.obstacles().isEmpty(),
+        meetsNothing && advice.gaps().isEmpty(),
         summary,
         preview,
         alternative.orElse(null),
@@ -141,7 +132,8 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
 
   /**
    * Returns the references of the first live flights that are near a flight of an exercise or a
-   * test. They are not conflicts, but an aircraft on an exercise can be real.
+   * test, and the number of the others. They are not conflicts, but an aircraft on an exercise can
+   * be real.
    */
   private List<String> liveFlightsNear(DraftedFlight flight) {
     if (flight.notice().mode() == Mode.LIVE) {
@@ -151,13 +143,18 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     Extents surroundings =
         Extents.enclosingWithMinima(flight.volumes(), terms.minima(), terms.granularity());
     long marginFt = terms.separation().datumMarginFt();
-    return context.read(state ->
-        state.notices().liveNotices().stream()
-            .filter(each -> each.mode() == Mode.LIVE)
-            .filter(each -> surroundings.overlaps(new Extents(each.extents()), marginFt))
-            .limit(LIVE_FLIGHTS_NAMED_MAX)
-            .map(each -> NoticeText.shortReference(each.entity()))
-            .toList());
+    List<String> all =
+        context.read(state ->
+            state.notices().liveNotices().stream()
+                .filter(each -> each.mode() == Mode.LIVE)
+                .filter(each -> surroundings.overlaps(new Extents(each.extents()), marginFt))
+                .map(each -> NoticeText.shortReference(each.entity()))
+                .toList());
+    List<String> named = new ArrayList<>(all.stream().limit(context.limits().names()).toList());
+    if (all.size() > named.size()) {
+      named.add("+" + (all.size() - named.size()));
+    }
+    return named;
   }
 
   private FlightAdvisor.Advice findConflictsAndAlternative(

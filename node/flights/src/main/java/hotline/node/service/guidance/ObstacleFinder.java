@@ -41,7 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObstacleFinder {
   private static final int BLOCKS_MAX = 10;
-  private static final int COMPARED_NOTICES_MAX = 200;
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -159,7 +158,7 @@ public final class ObstacleFinder {
                     terms.separation().datumMarginFt()))
         .stream()
         .sorted(Comparator.comparingLong(Notice::startUs).thenComparing(Notice::entity))
-        .limit(COMPARED_NOTICES_MAX)
+        .limit(context.limits().nearbyFlights())
         .toList();
   }
 

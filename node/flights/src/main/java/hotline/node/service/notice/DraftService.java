@@ -28,12 +28,6 @@ import java.util.TreeMap;
  * sends nothing and stores nothing.
  */
 final class DraftService {
-  /**
-   * The maximum number of other parties' notices with which a draft is compared. Those that start
-   * earliest are chosen.
-   */
-  private static final int COMPARED_NOTICES_MAX = 200;
-
   private static final long MICROS_PER_SECOND = 1_000_000;
 
   private final ViewContext context;
@@ -65,7 +59,8 @@ final class DraftService {
             .stream()
             .sorted(Comparator.comparingLong(Notice::startUs).thenComparing(Notice::entity))
             .toList();
-    List<Notice> compared = nearbyNotices.stream().limit(COMPARED_NOTICES_MAX).toList();
+    // The preview counts the others as possible conflicts.
+    List<Notice> compared = nearbyNotices.stream().limit(context.limits().nearbyFlights()).toList();
     List<FlightViews.Conflict> found = new ArrayList<>();
     for (Notice other : compared) {
       ConflictAssessment known = compareWithDisclosedVolumes(draftNotice, volumes, other, terms);
@@ -82,7 +77,8 @@ final class DraftService {
             nearbyNotices.size() - compared.size(),
             noticeService.viewForOtherParties(flight, found.size()),
             expectedDisclosuresByParty(nearbyNotices, volumes, terms),
-            terms.times().noticeLeadUs() / MICROS_PER_SECOND)
+            terms.times().noticeLeadUs() / MICROS_PER_SECOND,
+            traffic.temporaryBlindSpots())
         .withRoute(flight.readBack());
   }
 
@@ -138,7 +134,8 @@ final class DraftService {
             0,
             noticeService.viewForOtherParties(flight, found.size()),
             known.opens(),
-            known.leadSeconds())
+            known.leadSeconds(),
+            known.gaps())
         .withRoute(flight.readBack());
   }
 

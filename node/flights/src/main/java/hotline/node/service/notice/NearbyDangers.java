@@ -3,6 +3,7 @@ package hotline.node.service.notice;
 import hotline.airspace.Footprint;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
 import hotline.alarms.TitleNames;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessageKind;
@@ -20,12 +21,12 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.message.OpenUrgentMessages;
+import hotline.node.message.Recalled;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.ViewContext;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.record.statement.Mode;
 import hotline.text.Sentence;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,9 +47,7 @@ import java.util.stream.Stream;
  */
 public final class NearbyDangers {
   private static final long NEAR_MM = 20 * 1_852_000L;
-  private static final Duration WARNING_LIFETIME = Duration.ofMinutes(15);
-  private static final int RECENT_MESSAGES_MAX = 1_000;
-  private static final int NAMED_MAX = 4;
+  private static final long WARNING_LIFETIME_US = 15 * 60_000_000L;
   private static final int CACHED_FLIGHTS_MAX = 2_000;
 
   private final ViewContext context;
@@ -93,29 +92,24 @@ public final class NearbyDangers {
     return cautions;
   }
 
-  /** Names the latest message of each kind and sender, so that a flood is one caution. */
+  /**
+   * Names the latest message of each kind and sender, so that a flood is one caution, and each
+   * party whose messages may not all have been examined.
+   */
   private List<Sentence> describeMessagesNear(List<Footprint> route) {
     Set<String> checkedKeepOuts =
         context.keepOuts().obstacles().stream()
             .map(KeepOutObstacle::id)
             .collect(Collectors.toSet());
     Instant now = context.clock().instant();
-    Stream<MessagingViews.Message> standing =
-        messages.openMessages().stream()
-            .filter(each -> each.kind() == MessageKind.STOP || each.kind() == MessageKind.DISTRESS)
-            .filter(each ->
-                each.understood().lifted() == null && each.understood().replacedBy() == null)
-            .filter(each -> !checkedKeepOuts.contains(each.id()) && !isOver(each, now));
-    Stream<MessagingViews.Message> warnings =
-        messages.messages(RECENT_MESSAGES_MAX).stream()
-            .filter(each -> each.kind() == MessageKind.WARNING)
-            .filter(each -> each.understood().lifts() == null && each.understood().call() == null)
-            .filter(
-                each -> each.place() != null || !ArrangementText.isEnd(String.valueOf(each.text())))
-            .filter(
-                each -> Duration.between(each.signed(), now).abs().compareTo(WARNING_LIFETIME) < 0);
+    long nowUs = Micros.fromInstant(now);
+    Recalled<MessagingViews.Message> recalled =
+        messages.dangers(
+            new TimeInterval(Math.max(0, nowUs - WARNING_LIFETIME_US), nowUs + WARNING_LIFETIME_US),
+            id -> !checkedKeepOuts.contains(id));
     Map<List<Object>, Sentence> latest = new LinkedHashMap<>();
-    Stream.concat(standing, warnings)
+    recalled.messages().stream()
+        .filter(each -> each.kind() == MessageKind.WARNING ? isOfDanger(each) : stands(each, now))
         .filter(each ->
             each.mode() == LineMode.LIVE
                 || each.mode().name().equals(context.config().mode().name()))
@@ -129,7 +123,24 @@ public final class NearbyDangers {
                     each.kind().name(),
                     TitleNames.party(each.from()),
                     each.signed())));
-    return List.copyOf(latest.values());
+    return Stream.concat(
+            latest.values().stream(),
+            recalled.floodingParties().stream()
+                .map(party -> Sentence.of("danger.flood", TitleNames.party(party))))
+        .toList();
+  }
+
+  /** Liftings, calls and the ends of arrangements travel as a WARNING too. */
+  private static boolean isOfDanger(MessagingViews.Message warning) {
+    return warning.understood().lifts() == null
+        && warning.understood().call() == null
+        && (warning.place() != null || !ArrangementText.isEnd(String.valueOf(warning.text())));
+  }
+
+  private static boolean stands(MessagingViews.Message stop, Instant now) {
+    return stop.understood().lifted() == null
+        && stop.understood().replacedBy() == null
+        && !isOver(stop, now);
   }
 
   /** Returns whether a message is a keep-out whose period has ended. */
@@ -179,15 +190,12 @@ public final class NearbyDangers {
                 .filter(each -> !company.contains(each.entity()))
                 .toList())
         .forEach(each -> offPlan.put(each.entity(), each));
-    List<Sentence> names =
+    return traffic.nameAll(
+        "danger.off-plan",
         offPlan.values().stream()
             .filter(each -> isNear(each, route, terms))
-            .limit(NAMED_MAX)
-            .map(each -> traffic.nameOf(KnownTraffic.Source.of(each.party(), each.versionRef())))
-            .toList();
-    return names.isEmpty()
-        ? Sentence.EMPTY
-        : Sentence.of("danger.off-plan", Sentence.join(", ", names));
+            .sorted(Comparator.comparing(each -> !each.state().isDeviating()))
+            .map(each -> KnownTraffic.Source.of(each.party(), each.versionRef())));
   }
 
   /** A flight that is off its plan may be at any height, and on any part of its way. */

@@ -123,7 +123,7 @@ public final class NoticeFollowUp implements Closeable {
     this.termsChangedListener = termsChangedListener;
     this.detailExchange = detailExchange;
     conflictJournal = store.exchanges().createConflictJournal(context.clock(), threads);
-    conflictTracker = new ConflictTracker(conflictJournal::append);
+    conflictTracker = new ConflictTracker(conflictJournal::append, context.limits());
     surroundingsIndex = new SurroundingsIndex(store.exchanges());
     lostVolumes = new LostVolumes(context, settledClock, store, warnings);
     runningTasks = new RunningTasks(threads::nanoTime, changeCounter::increment);
@@ -269,15 +269,11 @@ public final class NoticeFollowUp implements Closeable {
               detailLoop.enqueue(
                   conflictTracker.updateOwnNotice(notice, indexAndFindNearbyNotices(notice))));
     }
-    List<Sentence> parties =
-        conflictTracker.incompletelyCheckedCountsByParty().entrySet().stream()
-            .map(each -> Sentence.of("notice.not-compared.party", each.getKey(), each.getValue()))
-            .toList();
-    if (parties.isEmpty()) {
-      warnings.clear(WarningKind.NOTICES_NOT_COMPARED);
-    } else {
-      warnings.raise(WarningKind.NOTICES_NOT_COMPARED, Sentence.of("notice.not-compared", parties));
-    }
+    conflictTracker
+        .describeSkippedPairs()
+        .ifPresentOrElse(
+            text -> warnings.raise(WarningKind.NOTICES_NOT_COMPARED, text),
+            () -> warnings.clear(WarningKind.NOTICES_NOT_COMPARED));
   }
 
   private synchronized boolean getAndClearQueueOverflow() {

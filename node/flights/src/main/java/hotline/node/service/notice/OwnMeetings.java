@@ -18,7 +18,9 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,7 +29,6 @@ import java.util.stream.Stream;
  * an officer mark one as intended. It sends nothing. This class is thread-safe.
  */
 public final class OwnMeetings {
-  private static final int LISTED_MAX = 2_000;
 
   /** A list, with values that change whenever it may have to be computed again. */
   private record Result(List<Object> inputs, MeetingTable table, List<OwnMeeting> meetings) {}
@@ -63,10 +64,28 @@ public final class OwnMeetings {
           new Result(
               inputs,
               table,
-              table.entriesAt(delays.atUs()).stream().limit(LISTED_MAX).map(this::toView).toList());
+              select(table.entriesAt(delays.atUs())).stream().map(this::toView).toList());
       last = known;
     }
     return known.meetings;
+  }
+
+  /**
+   * Returns the earliest meetings, and beyond the limit the first one of each further flight that
+   * is not intended. No flight in conflict is therefore left without a mark or, once it is flying,
+   * without an item in the to-do list.
+   */
+  private List<MeetingTable.Entry> select(List<MeetingTable.Entry> all) {
+    Set<EntityId> marked = new HashSet<>();
+    List<MeetingTable.Entry> selected = new ArrayList<>();
+    for (MeetingTable.Entry each : all) {
+      boolean marksAnother =
+          !each.isIntended() && marked.addAll(List.of(each.first(), each.second()));
+      if (marksAnother || selected.size() < context.limits().ownMeetings()) {
+        selected.add(each);
+      }
+    }
+    return selected;
   }
 
   private OwnMeeting toView(MeetingTable.Entry meeting) {

@@ -4,6 +4,8 @@ import hotline.airspace.Extent;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.view.UrgentProfile;
+import hotline.flight.BlindSpot;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
@@ -12,6 +14,7 @@ import hotline.flight.KnownTraffic.Entry;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Source;
 import hotline.flight.Timing;
+import hotline.flight.Unexamined;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -27,21 +30,25 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.watch.keepout.KeepOutObstacle;
+import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Fills the {@link KnownTraffic} from the record, the keep-outs and the private database. It alone
- * decides what counts as traffic. It sends nothing, and is thread-safe.
+ * decides what counts as traffic, and what may be missing from it. It sends nothing, and is
+ * thread-safe.
  */
 public final class TrafficCollector {
-  private static final int NAMED_MAX = 12;
+
   private static final int CACHED_SURROUNDINGS_MAX = 1_000;
 
   /** Another party's flight that the record shows to be early or late. */
@@ -55,16 +62,24 @@ public final class TrafficCollector {
   private final Activations activations;
   private final FlownFlights flown;
   private final ArrangedFlights arranged;
+  private final Supplier<List<Sentence>> recordGaps;
   private final Map<HeldKey, Extents> heldSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
+  /**
+   * Creates the collector.
+   *
+   * @param recordGaps gives the reasons why the record may lack flights at present
+   */
   public TrafficCollector(
       ViewContext context,
       PrivateStore store,
       DetailExchange exchange,
       NoticeService notices,
       FlownFlights flown,
-      ArrangedFlights arranged) {
+      ArrangedFlights arranged,
+      Supplier<List<Sentence>> recordGaps) {
+    this.recordGaps = recordGaps;
     this.arranged = arranged;
     this.context = context;
     this.store = store;
@@ -126,13 +141,50 @@ public final class TrafficCollector {
     others.values().forEach(each -> addOtherFlight(each, terms, entries));
     addOwnFlights(terms, entries);
     addHeldAirspace(reach, terms, entries);
-    for (KeepOutObstacle each : context.keepOuts().obstacles()) {
+    KeepOutObstacles.Checked keepOuts = context.keepOuts().checked();
+    for (KeepOutObstacle each : keepOuts.obstacles()) {
       entries.add(
           new KnownTraffic.KeepOut(
               new Source(each.party(), each.id(), null),
               each.volumes().stream().map(volume -> new ExactVolume(volume, null)).toList()));
     }
-    return new KnownTraffic(context.party(), entries, terms.minima(), terms.granularity(), nowUs);
+    return new KnownTraffic(
+        context.party(),
+        entries,
+        blindSpotsWith(keepOuts),
+        terms.minima(),
+        terms.granularity(),
+        nowUs);
+  }
+
+  private List<BlindSpot> blindSpotsWith(KeepOutObstacles.Checked keepOuts) {
+    return Stream.concat(
+            recordGaps.get().stream().map(BlindSpot::ofFlights),
+            keepOuts.partiesOverLimit().stream()
+                .map(party -> Sentence.of("keep-out.blind-spot", TitleNames.party(party)))
+                .map(reason -> new BlindSpot(BlindSpot.Missing.KEEP_OUTS, reason)))
+        .toList();
+  }
+
+  /**
+   * Returns why no flight can be called clear at present. The urgent profile is left out, because
+   * it is permanent, and previews and imports state it in their own way.
+   */
+  public List<Sentence> temporaryBlindSpots() {
+    Optional<Sentence> profile = context.config().urgentProfile().map(UrgentProfile::sentence);
+    return blindSpotsWith(context.keepOuts().checked()).stream()
+        .map(BlindSpot::reason)
+        .filter(each -> !profile.equals(Optional.of(each)))
+        .toList();
+  }
+
+  /** Says what a check could not examine. The result is empty only if it examined everything. */
+  public List<Sentence> describe(Unexamined unexamined) {
+    return Stream.concat(
+            Stream.of(name("board.why.not-known", unexamined.flights().stream())),
+            unexamined.blindSpots().stream().map(BlindSpot::reason))
+        .filter(each -> !each.isEmpty())
+        .toList();
   }
 
   /**
@@ -270,11 +322,15 @@ public final class TrafficCollector {
 
   /** Returns a sentence whose only value names the first few of some findings, or an empty one. */
   public Sentence name(String key, Stream<Finding> findings) {
-    List<Sentence> all =
-        findings.map(Finding::source).distinct().map(this::nameOf).distinct().toList();
-    List<Sentence> named = new ArrayList<>(all.subList(0, Math.min(all.size(), NAMED_MAX)));
-    if (all.size() > NAMED_MAX) {
-      named.add(Sentence.verbatim("+" + (all.size() - NAMED_MAX)));
+    return nameAll(key, findings.map(Finding::source));
+  }
+
+  /** Works like {@link #name} for flights or keep-outs, and counts those that it leaves out. */
+  Sentence nameAll(String key, Stream<Source> sources) {
+    List<Sentence> all = sources.distinct().map(this::nameOf).distinct().toList();
+    List<Sentence> named = new ArrayList<>(all.stream().limit(context.limits().names()).toList());
+    if (all.size() > named.size()) {
+      named.add(Sentence.verbatim("+" + (all.size() - named.size())));
     }
     return all.isEmpty() ? Sentence.EMPTY : Sentence.of(key, Sentence.join(", ", named));
   }

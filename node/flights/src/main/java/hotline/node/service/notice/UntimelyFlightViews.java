@@ -29,7 +29,10 @@ import java.util.function.Supplier;
  * are near one of its flights. This class is thread-safe.
  */
 final class UntimelyFlightViews {
-  /** The number of each party's flights that are examined, the most recent first. */
+  /**
+   * The number of each party's flights that are examined, the most recent first. One whose airspace
+   * is still held is always examined.
+   */
   private static final int FLIGHTS_PER_PARTY_MAX = 500;
 
   private static final int CACHED_SURROUNDINGS_MAX = 5_000;
@@ -63,8 +66,8 @@ final class UntimelyFlightViews {
     for (UntimelyFlight flight : flights) {
       // A flight that is reported as deviating is listed as such.
       if (flight.notice().state() == NoticeState.ACTIVATED
-          && countByParty.merge(flight.notice().party(), 1, Integer::sum)
-              <= FLIGHTS_PER_PARTY_MAX) {
+          && (countByParty.merge(flight.notice().party(), 1, Integer::sum) <= FLIGHTS_PER_PARTY_MAX
+              || flight.isHeldAt(nowUs))) {
         List<Notice> nearby = findNearby(flight, terms, nowUs, nowUs + UntimelyFlight.HOLD_US);
         if (isOwn(flight.notice()) || !nearby.isEmpty()) {
           views.add(toView(flight, nearby, terms, nowUs));

@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.RefusedException;
+import hotline.flight.BlindSpot;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -9,6 +10,7 @@ import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.Timing;
+import hotline.flight.Unexamined;
 import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
@@ -50,13 +52,13 @@ final class ChangeCheck {
 
   private final TrafficSurvey.Factory node;
   private final MovableFlight flight;
-  private final List<Sentence> blindSpots;
+  private final List<BlindSpot> blindSpots;
   private final Terms terms;
 
   ChangeCheck(TrafficSurvey.Factory node, Notice notice, List<Sentence> blindSpots) {
     this.node = node;
     flight = MovableFlight.load(notice, node);
-    this.blindSpots = blindSpots;
+    this.blindSpots = blindSpots.stream().map(BlindSpot::ofFlights).toList();
     terms = node.terms();
   }
 
@@ -109,7 +111,7 @@ final class ChangeCheck {
   Result check(Option option) {
     FlownFlight route = flownOn(option);
     FlownFlight declared = declaredOn(option);
-    KnownTraffic traffic = node.traffic().around(declared, terms);
+    KnownTraffic traffic = node.traffic().around(declared, terms).withBlindSpots(blindSpots);
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
     List<EntityId> unarranged =
         arrangementsEndedBy(option).stream().map(Binding::otherFlight).toList();
@@ -126,13 +128,10 @@ final class ChangeCheck {
     KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
     Map<Boolean, List<Contact>> byNovelty =
         after.contactsAfter(0).collect(Collectors.partitioningBy(each -> isNew(each, before)));
-    List<Finding> unknown = after.unknownAfter(0).toList();
-    if (!unknown.isEmpty() && option.airspace().isBroad()) {
-      unknown = traffic.compare(declared, 0, unknown::contains).findingsAfter(0);
+    Unexamined unexamined = after.unexaminedAfter(0);
+    if (!unexamined.flights().isEmpty() && option.airspace().isBroad()) {
+      unexamined = unexamined.within(traffic.unexaminedAlong(declared));
     }
-    List<Sentence> gaps = new ArrayList<>(blindSpots);
-    gaps.add(node.traffic().name("board.why.not-known", unknown.stream()));
-    gaps.removeIf(Sentence::isEmpty);
     boolean blocksConflict =
         option.amends()
             && option.airspace().isBroad()
@@ -144,7 +143,7 @@ final class ChangeCheck {
     return new Result(
         byNovelty.getOrDefault(true, List.of()),
         byNovelty.getOrDefault(false, List.of()).stream().map(Contact::finding).distinct().toList(),
-        gaps,
+        node.traffic().describe(unexamined),
         blocksConflict);
   }
 

@@ -5,8 +5,8 @@ import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
+import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
-import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
@@ -57,6 +57,7 @@ public final class FlightAdvisor {
    * @param lastResort describes a move into another party's levels, if no other avoids the
    *     conflicts
    * @param ownFlights the references of this party's flights that it meets
+   * @param gaps the reasons why the flight may meet more
    * @param cautions what else the officer must know about the flight and its alternative
    */
   public record Advice(
@@ -65,6 +66,7 @@ public final class FlightAdvisor {
       Optional<Alternative> ownLevel,
       Optional<Sentence> lastResort,
       List<String> ownFlights,
+      List<Sentence> gaps,
       List<Sentence> cautions) {}
 
   /** A conflict with another party's notice. */
@@ -149,7 +151,7 @@ public final class FlightAdvisor {
             .map(each -> new FoundConflict(survey.otherPartyNotice(each.other()), each))
             .toList();
     TrafficCollector traffic = surveyFactory.traffic();
-    List<Finding> own =
+    KnownTraffic.Comparison comparison =
         traffic
             .around(flight.flown(), survey.terms())
             .compare(
@@ -158,8 +160,9 @@ public final class FlightAdvisor {
                 it ->
                     it.source().notice() != null
                         && it.source().party().equals(surveyFactory.context().party())
-                        && it.kind() != Kind.INTENDED)
-            .findingsAfter(0);
+                        && it.kind().isObstacle());
+    List<Finding> own = comparison.findingsAfter(0);
+    List<Sentence> gaps = traffic.describe(comparison.unexaminedAfter(0));
     List<String> ownFlights =
         own.stream().map(it -> PlanText.shortReference(it.source().flight())).distinct().toList();
     Set<Sentence> cautions =
@@ -195,9 +198,9 @@ public final class FlightAdvisor {
         .map(each -> new Displacement(each.feet(), TimeUnit.SECONDS.toMicros(each.seconds())))
         .ifPresent(
             move -> cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory)));
-    cautions.removeIf(Sentence::isEmpty);
+    cautions.removeIf(each -> each.isEmpty() || gaps.contains(each));
     return new Advice(
-        conflicts, alternative, ownLevel, lastResort, ownFlights, List.copyOf(cautions));
+        conflicts, alternative, ownLevel, lastResort, ownFlights, gaps, List.copyOf(cautions));
   }
 
   private PlanningProblem<NoticeRef> problemOfDraft(MovableFlight draft, TrafficSurvey survey) {
@@ -266,6 +269,7 @@ public final class FlightAdvisor {
     survey.addFlightRetryingOnRateLimit(flight);
     PlanningProblem<NoticeRef> problem =
         survey.toPlanningProblemForSearch(surveyFactory.flown().extentsByNotice());
+    survey.requireMovesToBeCheckable();
     Optional<Displacement> ownLevel = survey.levels().findOwnLevel(problem, flight);
     List<Displacement> moves =
         Stream.concat(

@@ -14,6 +14,7 @@ import hotline.flight.KnownTraffic.Comparison;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.RegionContact;
+import hotline.flight.Unexamined;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Planning;
@@ -49,7 +50,7 @@ final class FlightProspects {
 
   private final MovableFlight flight;
   private final Terms terms;
-  private final List<Sentence> blindSpots;
+
   private final long levelStepFeet;
   private final TerrainConstraints terrain;
   private final TrafficCollector collector;
@@ -59,16 +60,11 @@ final class FlightProspects {
   private final Map<Displacement, Optional<FlightAirspace>> movedFlights = new HashMap<>();
   private final Map<Displacement, Comparison> comparisons = new HashMap<>();
 
-  /**
-   * Reads the traffic around a flight.
-   *
-   * @param blindSpots the reasons why the record may lack flights
-   */
-  FlightProspects(
-      TrafficSurvey.Factory node, MovableFlight flight, Terms terms, List<Sentence> blindSpots) {
+  /** Reads the traffic around a flight. */
+  FlightProspects(TrafficSurvey.Factory node, MovableFlight flight, Terms terms) {
     this.flight = flight;
     this.terms = terms;
-    this.blindSpots = blindSpots;
+
     FlightAirspace airspace = flight.airspace();
     long step = terms.planning().verticalStepFt();
     boolean usesFlightLevels =
@@ -179,11 +175,12 @@ final class FlightProspects {
 
   private Prospect prospect(Displacement move, Comparison comparison, long delayUs) {
     Set<KnownTraffic.Source> inTheWay = sourcesOf(conflictsOf(comparison, delayUs));
+    Unexamined doubts = doubtsOf(comparison, delayUs);
     return new Prospect(
         new SuggestedMove(move.feet(), FlightAdvisor.timeShiftSeconds(move)),
         inTheWay.size(),
-        blindSpots.isEmpty()
-            && doubtsOf(comparison, delayUs).allMatch(each -> inTheWay.contains(each.source())));
+        doubts.blindSpots().isEmpty()
+            && doubts.flights().stream().allMatch(each -> inTheWay.contains(each.source())));
   }
 
   private static Stream<Contact> conflictsOf(Comparison comparison, long delayUs) {
@@ -192,14 +189,16 @@ final class FlightProspects {
         .filter(it -> it.finding().kind().isObstacle() && it.finding().kind() != Kind.HELD);
   }
 
-  /** Returns the flights that may be in the way, but whose places are not known. */
-  private static Stream<KnownTraffic.Finding> doubtsOf(Comparison comparison, long delayUs) {
-    return Stream.concat(
+  /** Returns what cannot be examined, including the flights whose airspace is merely held. */
+  private static Unexamined doubtsOf(Comparison comparison, long delayUs) {
+    Unexamined unexamined = comparison.unexaminedAfter(delayUs);
+    Stream<KnownTraffic.Finding> held =
         comparison
             .contactsAfter(delayUs)
             .map(Contact::finding)
-            .filter(each -> each.kind() == Kind.HELD),
-        comparison.unknownAfter(delayUs));
+            .filter(it -> it.kind() == Kind.HELD);
+    return new Unexamined(
+        Stream.concat(held, unexamined.flights().stream()).toList(), unexamined.blindSpots());
   }
 
   private Comparison comparisonOf(Displacement move) {
@@ -235,16 +234,12 @@ final class FlightProspects {
 
   /** Returns whether everything that could be in the way after a move is known. */
   boolean isKnownAfter(Displacement move) {
-    return blindSpots.isEmpty() && doubtsOf(comparisonOf(move), 0).findAny().isEmpty();
+    return doubtsOf(comparisonOf(move), 0).isEmpty();
   }
 
   /** Says which flights may be in the way after a move, and why the record may lack others. */
   List<Sentence> doubtsAfter(Displacement move) {
-    return Stream.concat(
-            Stream.of(collector.name("board.why.not-known", doubtsOf(comparisonOf(move), 0))),
-            blindSpots.stream())
-        .filter(each -> !each.isEmpty())
-        .toList();
+    return collector.describe(doubtsOf(comparisonOf(move), 0));
   }
 
   /** Names what is in the way after a move, or returns an empty sentence. */

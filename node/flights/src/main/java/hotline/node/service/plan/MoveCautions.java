@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.flight.BlindSpot;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
@@ -68,6 +69,7 @@ final class MoveCautions {
     if (!stays.isEmpty()) {
       cautions.addFirst(Sentence.of("plan.caution.stays"));
     }
+    cautions.addAll(0, survey.traffic().blindSpots().stream().map(BlindSpot::reason).toList());
     return cautions.stream().filter(each -> !each.isEmpty()).distinct().toList();
   }
 

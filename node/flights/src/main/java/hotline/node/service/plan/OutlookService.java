@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -61,21 +60,11 @@ public final class OutlookService implements OutlookApi {
   private final ConflictTracker conflictTracker;
   private final CheckedChanges checkedChanges;
   private final PlanningService planning;
-  private final Supplier<List<Sentence>> blindSpots;
 
-  /**
-   * Creates the service.
-   *
-   * @param blindSpots gives the reasons why the record may lack flights at present
-   */
-  public OutlookService(
-      PlanService planner,
-      NoticeService notices,
-      PlanningService planning,
-      Supplier<List<Sentence>> blindSpots) {
+  public OutlookService(PlanService planner, NoticeService notices, PlanningService planning) {
     this.notices = notices;
     this.planning = planning;
-    this.blindSpots = blindSpots;
+
     node = planner.advisor().surveyFactory();
     context = node.context();
     checkedChanges = planner.advisor().checkedChanges;
@@ -121,7 +110,7 @@ public final class OutlookService implements OutlookApi {
             false,
             Micros.fromInstant(context.clock().instant()),
             true);
-    var prospects = new FlightProspects(node, flight, node.terms(), blindSpots.get());
+    var prospects = new FlightProspects(node, flight, node.terms());
     Sortie legs = changed.airspace().flown().sortie();
     Prospect asChanged = prospects.prospectOf(Displacement.NONE);
     return new FlightOutlook(
@@ -154,7 +143,7 @@ public final class OutlookService implements OutlookApi {
   private FlightOutlook describe(Notice notice, Displacement wanted) {
     Terms terms = node.terms();
     MovableFlight flight = MovableFlight.load(notice, node);
-    var prospects = new FlightProspects(node, flight, terms, blindSpots.get());
+    var prospects = new FlightProspects(node, flight, terms);
     Displacement move = prospects.isPossible(wanted) ? wanted : Displacement.NONE;
     FlightAirspace moved = prospects.after(move).orElseThrow();
     return new FlightOutlook(
@@ -296,7 +285,7 @@ public final class OutlookService implements OutlookApi {
             Objects.requireNonNullElse(shift.verticalFeet(), 0L),
             Objects.requireNonNullElse(shift.seconds(), 0L));
     MovableFlight flight = MovableFlight.load(notice, node);
-    var before = new FlightProspects(node, flight, terms, List.of());
+    var before = new FlightProspects(node, flight, terms);
     if (move.equals(Displacement.NONE) || before.hasStarted() || !before.isPossible(move)) {
       return Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("board.not-possible"));
     }
@@ -314,7 +303,7 @@ public final class OutlookService implements OutlookApi {
     FlightProspects checked = before;
     if (!isRuledOut.test(before)) {
       enquireAround(flight, moved);
-      checked = new FlightProspects(node, flight, terms, blindSpots.get());
+      checked = new FlightProspects(node, flight, terms);
     }
     if (!isRuledOut.test(checked) && answersRemainingConflict(shift, flight, checked, move)) {
       return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("board.answers-remaining"));

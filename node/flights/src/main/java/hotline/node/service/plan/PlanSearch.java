@@ -49,6 +49,10 @@ final class PlanSearch implements PlanTask {
   private final TrafficSurvey survey;
   private final RateLimitWait rateLimitWait;
   private final List<PairState> openConflicts;
+
+  /** Says why there may be further conflicts. */
+  private final Optional<Sentence> skippedPairs;
+
   private final List<Notice> ownNotices;
 
   /**
@@ -90,6 +94,7 @@ final class PlanSearch implements PlanTask {
             .filter(
                 each -> !surveyFactory.traffic().arranged().isArranged(each.own(), each.other()))
             .toList();
+    skippedPairs = conflictTracker.describeSkippedPairs();
     ownNotices = surveyFactory.flown().recordedNotices();
     var inConflict =
         openConflicts.stream().map(each -> each.own().entity()).collect(Collectors.toSet());
@@ -205,15 +210,18 @@ final class PlanSearch implements PlanTask {
     ProposedPlan found =
         ProposedPlan.of(
             result, survey, openConflicts, surveyFailureByFlight, surveyFactory, enteredFlights);
-    List<Sentence> cautions = new ArrayList<>(describeOpposedLevels(found, problem));
+    List<Sentence> cautions = new ArrayList<>(skippedPairs.stream().toList());
+    cautions.addAll(describeOpposedLevels(found, problem));
     cautions.addAll(
         MoveCautions.of(
             result.resolution().displacements(), result.choices(), survey, surveyFactory));
     proposal = found.withCautions(cautions);
     Sentence summary =
-        cautions.stream()
-            .limit(SUMMARY_CAUTIONS_MAX)
-            .reduce(surveyFactory.context().withProfileNote(found.summary()), Sentence::followedBy);
+        cautions.stream().limit(SUMMARY_CAUTIONS_MAX).reduce(found.summary(), Sentence::followedBy);
+    if (cautions.size() > SUMMARY_CAUTIONS_MAX) {
+      summary =
+          summary.followedBy(Sentence.of("keep-out.more", cautions.size() - SUMMARY_CAUTIONS_MAX));
+    }
     return new Progress(
         PlanState.READY,
         surveyFailureByFlight.isEmpty() && !isStaySurveyIncomplete

@@ -3,6 +3,7 @@ package hotline.node.service.plan;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusedException;
 import hotline.api.input.RoundedLevels;
+import hotline.flight.BlindSpot;
 import hotline.flight.Departure;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
@@ -12,6 +13,7 @@ import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.TakeOffCheck;
 import hotline.flight.Timing;
+import hotline.flight.Unexamined;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.disclosure.Extents;
@@ -53,8 +55,8 @@ final class TakeOffSurvey {
   private final MovableFlight retimed;
   private final SortedMap<NoticeRef, Extents> ownExtents;
 
-  /** The reasons why no route can be called clear. */
-  private final List<Sentence> gaps;
+  /** The reasons why no route can be called clear, beyond those that the traffic has. */
+  private final List<BlindSpot> gaps = new ArrayList<>();
 
   /**
    * Reads the stored answers of the other parties.
@@ -71,7 +73,7 @@ final class TakeOffSurvey {
     this.flight = flight;
     this.departure = departure;
     this.now = now;
-    this.gaps = new ArrayList<>(gaps);
+    gaps.forEach(each -> this.gaps.add(BlindSpot.ofFlights(each)));
     survey = node.newSurvey(false);
     terms = survey.terms();
     ownExtents = node.flown().extentsByNotice();
@@ -125,7 +127,7 @@ final class TakeOffSurvey {
       try {
         survey.addFlightRetryingOnRateLimit(retimed);
       } catch (RefusedException e) {
-        gaps.add(e.reply().sentence());
+        gaps.add(BlindSpot.ofFlights(e.reply().sentence()));
       }
     }
   }
@@ -186,9 +188,8 @@ final class TakeOffSurvey {
         now,
         rules,
         new TakeOffCheck.Knowledge(
-            traffic,
+            traffic.withBlindSpots(gaps),
             retimed.flown(),
-            gaps.isEmpty(),
             survey.levels().checkOf(retimed.ref()).changesToOwnLevels()));
   }
 
@@ -206,9 +207,11 @@ final class TakeOffSurvey {
    * recorded later.
    */
   boolean isClearOfEarlierEntries(TakeOffCheck check) {
-    return gaps.isEmpty()
+    Unexamined unexamined = check.gapsOf(now);
+    return unexamined.blindSpots().isEmpty()
         && Stream.concat(
-                check.toleratingOwnFlights().obstaclesOf(now).stream(), check.gapsOf(now).stream())
+                check.toleratingOwnFlights().obstaclesOf(now).stream(),
+                unexamined.flights().stream())
             .filter(each -> arrangementFor(each).isEmpty())
             .allMatch(each ->
                 each.source().notice() != null
@@ -230,9 +233,8 @@ final class TakeOffSurvey {
   /** Returns whether something is in the way of a take-off now, and all of it is arranged. */
   boolean isArranged(TakeOffCheck check) {
     List<Finding> inTheWay = check.toleratingOwnFlights().obstaclesOf(now);
-    return gaps.isEmpty()
-        && !inTheWay.isEmpty()
-        && check.gapsOf(now).isEmpty()
+    return !inTheWay.isEmpty()
+        && check.isKnown(now)
         && inTheWay.stream().allMatch(each -> arrangementFor(each).isPresent());
   }
 
@@ -268,8 +270,10 @@ final class TakeOffSurvey {
 
   /** Says why a take-off now cannot be called clear, apart from what is in its way. */
   List<Sentence> describeGaps(TakeOffCheck check) {
-    List<Sentence> all = new ArrayList<>(gaps);
-    List<Finding> unknown = check.gapsOf(now);
+    Unexamined unexamined = check.gapsOf(now);
+    List<Sentence> all =
+        new ArrayList<>(unexamined.blindSpots().stream().map(BlindSpot::reason).toList());
+    List<Finding> unknown = unexamined.flights();
     if (now.airspace().isBroad()) {
       unknown.stream()
           .map(each -> each.source().party())

@@ -4,6 +4,7 @@ import hotline.airspace.Extent;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.BlindSpot;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -369,17 +370,33 @@ final class TrafficSurvey {
   /**
    * Builds the planner's input for checking moves that are about to be applied. An officer may have
    * chosen them, so the rules that only govern proposals are left out.
+   *
+   * @throws RefusedException if no move can be checked
    */
   PlanningProblem<NoticeRef> toPlanningProblemForCheck(Map<NoticeRef, Extents> ownExtentsByNotice) {
     Instant now = context.clock().instant();
     long any = MoveConstraints.UNLIMITED_FEET;
-    return buildProblem(
-        flight ->
-            toOwnFlight(
-                flight, flight.locks(), new MoveConstraints(any, any, false, airborneAtUs(flight))),
-        ownExtentsByNotice,
-        List.of(),
-        Micros.fromInstant(now));
+    PlanningProblem<NoticeRef> problem =
+        buildProblem(
+            flight ->
+                toOwnFlight(
+                    flight,
+                    flight.locks(),
+                    new MoveConstraints(any, any, false, airborneAtUs(flight))),
+            ownExtentsByNotice,
+            List.of(),
+            Micros.fromInstant(now));
+    requireMovesToBeCheckable();
+    return problem;
+  }
+
+  /** Refuses the request if a blind spot of the last search or check rules out every move. */
+  void requireMovesToBeCheckable() {
+    List<Sentence> reasons =
+        traffic().blindSpotsThatForbidMoves().stream().map(BlindSpot::reason).toList();
+    if (!reasons.isEmpty()) {
+      throw new RefusedException(RefusalCodes.NOT_KNOWN, Sentence.join(" ", reasons));
+    }
   }
 
   /** Returns whether a keep-out has ruled out a move of this flight. */
@@ -505,7 +522,7 @@ final class TrafficSurvey {
   /** Returns whether the {@link MoveFindings} and the parties' conditions permit a move. */
   private Permission movePermission(NoticeRef ref, Displacement move) {
     MovableFlight flight = movableFlights.get(ref);
-    if (flight == null) {
+    if (flight == null || !traffic().blindSpotsThatForbidMoves().isEmpty()) {
       return Permission.NOT_KNOWN;
     }
     Finding obstacle = findingsOf(ref).findObstacle(move).orElse(null);

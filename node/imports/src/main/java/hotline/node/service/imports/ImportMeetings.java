@@ -8,7 +8,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.ImportViews.ItemDetails;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
-import hotline.flight.KnownTraffic.Source;
 import hotline.line.terms.Terms;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DraftedFlight;
@@ -17,6 +16,7 @@ import hotline.node.service.notice.TrafficCollector;
 import hotline.spreadsheet.FlightRow;
 import hotline.spreadsheet.RowDecision;
 import hotline.text.BadInput;
+import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,12 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds where the items of a review would meet this party's other flights, as if the whole file
- * were declared. It sends nothing and stores nothing. This class is thread-safe.
+ * were declared, and says what the review could not examine. It sends nothing and stores nothing.
+ * This class is thread-safe.
  */
 public final class ImportMeetings {
-  /** The most flights that one page is compared with. Beyond it, its meetings are unknown. */
-  private static final int FLIGHTS_MAX = 1_000;
-
   /** The most by which the margins of two sorties can extend their periods towards each other. */
   private static final Duration MARGINS = Duration.ofHours(2);
 
@@ -71,9 +69,15 @@ public final class ImportMeetings {
       details =
           addMeetings(
               details,
-              items.stream().map(it -> new Listed(nameOf(it), it.declare(), null)).toList());
+              items.stream().map(it -> new Listed(nameOf(it), it.declare(), null)).toList(),
+              true);
     }
-    return new DisplayedImport(review, details, List.of());
+    return new DisplayedImport(review, withBlindSpots(details), List.of());
+  }
+
+  private List<ItemDetails> withBlindSpots(List<ItemDetails> details) {
+    List<Sentence> reasons = collector.temporaryBlindSpots();
+    return details.stream().map(each -> each.withGaps(reasons)).toList();
   }
 
   private static String nameOf(ImportItem item) {
@@ -84,7 +88,7 @@ public final class ImportMeetings {
   DisplayedImport addToRows(DisplayedImport page, List<RowDecision> decisions) {
     return new DisplayedImport(
         page.review(),
-        compareRows(page.review().items(), page.details(), decisions),
+        withBlindSpots(compareRows(page.review().items(), page.details(), decisions)),
         page.tables());
   }
 
@@ -100,14 +104,24 @@ public final class ImportMeetings {
     }
     Instant from = timesOf(items).min(Comparator.naturalOrder()).orElse(Instant.EPOCH);
     Instant until = timesOf(items).max(Comparator.naturalOrder()).orElse(Instant.EPOCH);
-    others.values().removeIf(each -> !isNear(each.row(), from, until) || !each.declaresFlight());
-    if (listed.size() + others.size() > FLIGHTS_MAX) {
-      return details;
-    }
-    for (RowDecision each : others.values()) {
-      requestOf(each).ifPresent(request -> listed.add(new Listed(each.name(), request, null)));
-    }
-    return addMeetings(details, listed);
+    others
+        .values()
+        .removeIf(each ->
+            !overlaps(each.row(), from.minus(MARGINS), until.plus(MARGINS))
+                || !each.declaresFlight());
+    // The rows that fly during the page's period come before those that are merely near it.
+    others.values().stream()
+        .sorted(Comparator.comparing(each -> !overlaps(each.row(), from, until)))
+        .limit(context.limits().importedFlights())
+        .forEachOrdered(each ->
+            requestOf(each)
+                .ifPresent(request -> listed.add(new Listed(each.name(), request, null))));
+    int omitted = others.size() - context.limits().importedFlights();
+    List<Sentence> gaps =
+        omitted > 0 ? List.of(Sentence.of("review.not-compared", omitted)) : List.of();
+    return addMeetings(details, listed, gaps.isEmpty()).stream()
+        .map(each -> each.withGaps(gaps))
+        .toList();
   }
 
   private static Stream<Instant> timesOf(List<ImportItem> items) {
@@ -115,10 +129,8 @@ public final class ImportMeetings {
         .flatMap(it -> Stream.concat(Stream.ofNullable(it.from()), Stream.ofNullable(it.until())));
   }
 
-  private static boolean isNear(@Nullable FlightRow row, Instant from, Instant until) {
-    return row != null
-        && row.start().isBefore(until.plus(MARGINS))
-        && row.end().isAfter(from.minus(MARGINS));
+  private static boolean overlaps(@Nullable FlightRow row, Instant from, Instant until) {
+    return row != null && row.start().isBefore(until) && row.end().isAfter(from);
   }
 
   private Optional<NoticeRequest.Declare> requestOf(RowDecision decision) {
@@ -129,8 +141,13 @@ public final class ImportMeetings {
     }
   }
 
-  /** Completes the details, which belong to the first flights of the list. */
-  private List<ItemDetails> addMeetings(List<ItemDetails> details, List<Listed> listed) {
+  /**
+   * Completes the details, which belong to the first flights of the list.
+   *
+   * @param isWhole whether the list has every flight of the file that they could meet
+   */
+  private List<ItemDetails> addMeetings(
+      List<ItemDetails> details, List<Listed> listed, boolean isWhole) {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     KnownTraffic declared = collector.within(List.of(), terms);
     Map<String, FlownFlight> flightsById = new LinkedHashMap<>();
@@ -148,22 +165,24 @@ public final class ImportMeetings {
       });
       subjects.add(flight);
     }
-    if (flightsById.size() > FLIGHTS_MAX) {
-      return details;
-    }
-    List<KnownTraffic.Entry> entries = new ArrayList<>();
-    for (FlownFlight each : flightsById.values()) {
-      entries.add(new KnownTraffic.OwnFlight(Source.of(context.party(), each.ref()), each));
-    }
-    var traffic =
-        new KnownTraffic(
-            context.party(), entries, terms.minima(), terms.granularity(), declared.nowUs());
+    KnownTraffic traffic = declared.withOwnFlights(flightsById.values());
     return IntStream.range(0, details.size())
         .mapToObj(i ->
             details
                 .get(i)
                 .withMeetings(
-                    subjects.get(i).map(it -> namesMetBy(it, traffic, namesById)).orElse(null)))
+                    subjects
+                        .get(i)
+                        .flatMap(flight ->
+                            Optional.of(namesMetBy(flight, traffic, namesById))
+                                .filter(names ->
+                                    !names.isEmpty()
+                                        || (isWhole
+                                            && traffic
+                                                .unexaminedAlong(flight)
+                                                .flights()
+                                                .isEmpty())))
+                        .orElse(null)))
         .toList();
   }
 
@@ -181,8 +200,10 @@ public final class ImportMeetings {
 
   private List<String> namesMetBy(
       FlownFlight flight, KnownTraffic traffic, Map<String, String> namesById) {
-    return traffic.findingsOf(flight).stream()
-        .filter(each -> each.kind() == KnownTraffic.Kind.OWN_FLIGHT)
+    return traffic
+        .compare(flight, 0, each -> each.kind() == KnownTraffic.Kind.OWN_FLIGHT)
+        .findingsAfter(0)
+        .stream()
         .map(KnownTraffic.Finding::source)
         .distinct()
         .map(each ->

@@ -49,7 +49,7 @@ import java.util.function.Supplier;
  * node's own data, so it needs neither the host nor the sender. This class is thread-safe.
  */
 public final class KeepOutEffects {
-  private static final int CACHED_KEEP_OUTS_MAX = 128;
+  private static final int CACHED_KEEP_OUTS_MAX = 2_000;
 
   /** One version of a flight, which is recorded or still waits for the host. */
   private record OwnFlight(NoticeRef notice, NoticeStatus state, List<Extent> extents) {}

@@ -28,11 +28,8 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 final class KeepOutRegister {
-  /** The maximum number of one party's keep-outs against which flights are checked. */
-  static final int CHECKED_PER_PARTY_MAX = 20;
-
   private static final int UNCHECKED_LISTED_PER_PARTY_MAX = 100;
-  private static final int CACHED_AREAS_MAX = 1_000;
+  private static final int CACHED_AREAS_MAX = 5_000;
 
   /** The difference between two clocks that the imprecision of its measurement can explain. */
   private static final Duration CLOCK_TOLERANCE = Duration.ofSeconds(2);
@@ -62,13 +59,15 @@ final class KeepOutRegister {
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_AREAS_MAX));
 
   /**
-   * Classifies keep-outs. Those whose period has begun are checked first, the newest first, and
-   * then those that begin soonest.
+   * Classifies keep-outs. Those whose period has begun are checked first, and then those that begin
+   * soonest. Among equals the oldest comes first, so that sending more switches none off.
    *
+   * @param checkedMax the number of each party's keep-outs that are checked
    * @param clockLead returns how far a party's clock is ahead of this node's
    */
   static List<Entry> classify(
       List<Standing> keepOuts,
+      int checkedMax,
       long nowUs,
       Function<String, Duration> clockLead,
       Predicate<String> isStopped) {
@@ -91,19 +90,19 @@ final class KeepOutRegister {
     entries.sort(
         Comparator.comparing((Entry each) -> each.check() != KeepOutCheck.CHECKED)
             .thenComparingLong(each -> Math.max(nowUs, each.times().startUs()))
-            .thenComparingLong(each -> -each.standing().signedUs())
+            .thenComparingLong(each -> each.standing().signedUs())
             .thenComparing(each -> each.standing().id()));
-    return limitPerParty(entries);
+    return limitPerParty(entries, checkedMax);
   }
 
-  private static List<Entry> limitPerParty(List<Entry> entries) {
+  private static List<Entry> limitPerParty(List<Entry> entries, int checkedMax) {
     Map<String, Integer> checked = new HashMap<>();
     Map<String, Integer> unchecked = new HashMap<>();
     List<Entry> listed = new ArrayList<>();
     for (Entry each : entries) {
       String party = each.standing().party();
       boolean wanted = each.check() == KeepOutCheck.CHECKED;
-      if (wanted && checked.merge(party, 1, Integer::sum) <= CHECKED_PER_PARTY_MAX) {
+      if (wanted && checked.merge(party, 1, Integer::sum) <= checkedMax) {
         listed.add(each);
       } else if (unchecked.merge(party, 1, Integer::sum) <= UNCHECKED_LISTED_PER_PARTY_MAX) {
         listed.add(

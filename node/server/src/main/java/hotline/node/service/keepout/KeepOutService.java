@@ -26,6 +26,7 @@ import hotline.node.message.KeepOutWording;
 import hotline.node.message.KnownKeepOutLabels;
 import hotline.node.message.MessageStatus;
 import hotline.node.message.PlaceText;
+import hotline.node.message.Recalled;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.SigningKeyCheck;
 import hotline.node.service.keepout.KeepOutRegister.Entry;
@@ -52,6 +53,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -150,7 +153,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   /** Sends a new version. Two changes at once must not both replace the same version. */
   private synchronized Reply change(Services services, KeepOutRequest.ChangeKeepOut request) {
     MessageStatus earlier =
-        services.messages().inEffect().stream()
+        services.messages().inEffect().messages().stream()
             .filter(each -> each.id().toString().equals(request.id()))
             .filter(each -> each.party().equals(services.context().party()))
             .findFirst()
@@ -178,7 +181,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   }
 
   private Reply setChecked(Services services, KeepOutRequest.CheckKeepOut request) {
-    if (standing(services).stream().noneMatch(each -> each.id().equals(request.id()))) {
+    if (standing(services).messages().stream().noneMatch(each -> each.id().equals(request.id()))) {
       return Reply.refused(RefusalCodes.KEEP_OUT_UNKNOWN, Sentence.of("keep-out.refused.unknown"));
     }
     String officer =
@@ -201,12 +204,13 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         request.checked() ? Sentence.of("keep-out.resumed") : Sentence.of("keep-out.stopped"));
   }
 
-  private List<Standing> standing(Services services) {
+  private Recalled<Standing> standing(Services services) {
     String ownParty = services.context().party();
     // Read the former line first, so that a keep-out that is repeated meanwhile is not missed.
     List<FormerStop> former = formerStops.get();
     List<Standing> all = new ArrayList<>();
-    for (MessageStatus each : services.messages().inEffect()) {
+    Recalled<MessageStatus> inEffect = services.messages().inEffect();
+    for (MessageStatus each : inEffect.messages()) {
       all.add(
           new Standing(
               each.id().toString(),
@@ -223,20 +227,30 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
           .ifPresent(meaning ->
               all.add(new Standing(each.id(), each.party(), own, signedUs, meaning, null)));
     }
-    return all;
+    return new Recalled<>(all, inEffect.floodingParties());
   }
 
-  private List<Entry> entries(Services services) {
-    return KeepOutRegister.classify(
-        standing(services),
-        Micros.fromInstant(services.context().clock().instant()),
-        peerClocks::clockOffsetOf,
-        id -> unchecked.stoppedBy(id).isPresent());
+  /** Classifies the keep-outs. A party floods if some of its own are not in memory or too many. */
+  private Recalled<Entry> entries(Services services) {
+    Recalled<Standing> standing = standing(services);
+    List<Entry> entries =
+        KeepOutRegister.classify(
+            standing.messages(),
+            services.context().limits().keepOuts(),
+            Micros.fromInstant(services.context().clock().instant()),
+            peerClocks::clockOffsetOf,
+            id -> unchecked.stoppedBy(id).isPresent());
+    SortedSet<String> flooding = new TreeSet<>(standing.floodingParties());
+    entries.stream()
+        .filter(each -> each.check() == KeepOutCheck.TOO_MANY)
+        .forEach(each -> flooding.add(each.standing().party()));
+    return new Recalled<>(entries, flooding);
   }
 
   @Override
-  public List<KeepOutObstacle> obstacles() {
-    return obstaclesAmong(entries(currentServices.get()));
+  public Checked checked() {
+    Recalled<Entry> entries = entries(currentServices.get());
+    return new Checked(obstaclesAmong(entries.messages()), List.copyOf(entries.floodingParties()));
   }
 
   @Override
@@ -255,7 +269,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         .find(id)
         .map(messages.labels()::lookUp)
         .or(() ->
-            entries(services).stream()
+            entries(services).messages().stream()
                 .map(Entry::standing)
                 .filter(each -> each.id().equals(id))
                 .findAny()
@@ -292,7 +306,8 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   @Override
   public List<KeepOutViews.KeepOut> keepOutsInEffect() {
     Services services = currentServices.get();
-    List<Entry> entries = entries(services);
+    Recalled<Entry> recalled = entries(services);
+    List<Entry> entries = recalled.messages();
     if (entries.isEmpty()) {
       return List.of();
     }
@@ -315,7 +330,8 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
                     found.labels().get(each.standing().id()),
                     () -> knownLabel(services, each.standing())),
                 messages.get(each.standing().id()),
-                found.effects().get(each.standing().id())))
+                found.effects().get(each.standing().id()),
+                recalled.floodingParties().contains(each.standing().party())))
         .sorted(Comparator.comparing(KeepOutViews.KeepOut::signed).reversed())
         .toList();
   }
@@ -358,7 +374,8 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
       Entry entry,
       KeepOutLabel label,
       MessagingViews.@Nullable Message message,
-      @Nullable KeepOutEffect effect) {
+      @Nullable KeepOutEffect effect,
+      boolean senderExceedsLimit) {
     Standing keepOut = entry.standing();
     KeepOutCheck check =
         entry.check() == KeepOutCheck.CHECKED && effect == null
@@ -378,7 +395,13 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         stoppedBy,
         effect == null ? null : flightNamesOf(effect),
         effect,
-        effect == null ? KeepOutSummary.ofUnchecked(check, stoppedBy) : KeepOutSummary.of(effect));
+        effect == null ? summaryOfUnchecked(check, stoppedBy) : KeepOutSummary.of(effect),
+        senderExceedsLimit);
+  }
+
+  private Sentence summaryOfUnchecked(KeepOutCheck check, @Nullable String stoppedBy) {
+    return KeepOutSummary.ofUnchecked(
+        check, stoppedBy, currentServices.get().context().limits().keepOuts());
   }
 
   @Override
@@ -398,7 +421,7 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         text,
         effect,
         effect == null
-            ? KeepOutSummary.ofUnchecked(KeepOutCheck.RECORD_CLOSED, null)
+            ? summaryOfUnchecked(KeepOutCheck.RECORD_CLOSED, null)
             : KeepOutSummary.of(effect),
         enclosed == null ? null : KeepOutWording.flatten(enclosed),
         parsed.note().isEmpty() ? null : parsed.note());

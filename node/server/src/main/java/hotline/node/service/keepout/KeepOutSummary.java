@@ -17,11 +17,10 @@ final class KeepOutSummary {
 
   private KeepOutSummary() {}
 
-  static Sentence ofUnchecked(KeepOutCheck check, @Nullable String stoppedBy) {
+  static Sentence ofUnchecked(KeepOutCheck check, @Nullable String stoppedBy, int checkedMax) {
     return switch (check) {
       case STOPPED -> Sentence.of("keep-out.check.stopped", stoppedBy);
-      case TOO_MANY ->
-          Sentence.of("keep-out.check.too-many", KeepOutRegister.CHECKED_PER_PARTY_MAX);
+      case TOO_MANY -> Sentence.of("keep-out.check.too-many", checkedMax);
       case OVER -> Sentence.of("keep-out.check.over");
       case RECORD_CLOSED, CHECKED -> Sentence.of("keep-out.check.record-closed");
     };

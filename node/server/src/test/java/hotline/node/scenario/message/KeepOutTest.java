@@ -29,6 +29,7 @@ import hotline.api.view.PartyState;
 import hotline.connectors.picture.MapFeatures;
 import hotline.line.body.Address;
 import hotline.line.body.Kind;
+import hotline.node.base.CheckLimits;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.SouthStatements;
 import hotline.node.scenario.TwoNodes;
@@ -299,7 +300,9 @@ class KeepOutTest {
 
   @Test
   void floodOfKeepOutsIsBoundedAndDoesNotAbsorbAPlainStop() throws Exception {
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.limits = new CheckLimits(20, 100, 200, 2_000, 5_000, 12);
+      line.start().agreeOnTerms();
       String stop = submit(line.south(), MessageRequest.Send.toAll(MessageKind.STOP, null, null));
       for (int i = 0; i < 22; i++) {
         send(line, circle("47 N " + i + " E", null));

@@ -14,6 +14,7 @@ import hotline.api.view.PartyState;
 import hotline.line.terms.PositionSharing;
 import hotline.line.terms.Retention;
 import hotline.line.terms.Terms;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.HeadlessNodes;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.NodeConfig;
@@ -116,7 +117,8 @@ final class SoakedLine implements AutoCloseable {
         session -> {
           sessions.put(List.of(party, session.feedName()), session);
           session.onOpened();
-        });
+        },
+        CheckLimits.DEFAULT);
   }
 
   /**

@@ -52,6 +52,7 @@ class KeepOutRegisterTest {
     List<Entry> entries =
         KeepOutRegister.classify(
             List.of(keepOut("a", "south", 100, 140)),
+            20,
             minute * MINUTE_US,
             _ -> Duration.ofMinutes(leadMinutes),
             _ -> false);
@@ -72,7 +73,7 @@ class KeepOutRegisterTest {
     all.add(keepOut("other", "east", 800, 900));
 
     List<Entry> entries =
-        KeepOutRegister.classify(all, 100 * MINUTE_US, _ -> Duration.ZERO, "later0"::equals);
+        KeepOutRegister.classify(all, 20, 100 * MINUTE_US, _ -> Duration.ZERO, "later0"::equals);
 
     assertThat(entries).hasSize(121).anyMatch(each -> each.check() == KeepOutCheck.TOO_MANY);
     assertThat(entries)

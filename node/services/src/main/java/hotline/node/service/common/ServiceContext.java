@@ -5,6 +5,7 @@ import hotline.api.view.SignedBy;
 import hotline.line.party.Genesis;
 import hotline.line.rule.OrderedStatement;
 import hotline.node.base.ChangeCounter;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.NodeConfig;
@@ -63,7 +64,8 @@ public record ServiceContext(
     EarthSurface surface,
     KeepOutObstacles keepOuts,
     RecordView view,
-    PointStore pointStore)
+    PointStore pointStore,
+    CheckLimits limits)
     implements SigningContext, MessageContext {
   @Override
   public PointList ownPoints() {
@@ -93,7 +95,8 @@ public record ServiceContext(
         surface,
         KeepOutObstacles.NONE,
         view.asOf(at, pastStates),
-        pointStore);
+        pointStore,
+        limits);
   }
 
   /** Returns the latest checkpoint of a log that has enough cosignatures to be confirmed. */

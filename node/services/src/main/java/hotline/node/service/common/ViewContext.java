@@ -14,6 +14,7 @@ import hotline.line.LineState;
 import hotline.line.notice.Notice;
 import hotline.line.party.Genesis;
 import hotline.line.terms.Terms;
+import hotline.node.base.CheckLimits;
 import hotline.node.base.Micros;
 import hotline.node.config.NodeConfig;
 import hotline.node.points.PointList;
@@ -47,6 +48,8 @@ public interface ViewContext {
 
   /** Returns the keep-outs that obstruct now. A replay has none. */
   KeepOutObstacles keepOuts();
+
+  CheckLimits limits();
 
   /** Returns the party's own points. */
   PointList ownPoints();

@@ -2,6 +2,7 @@ package hotline.node.service.message;
 
 import hotline.api.view.MessagingViews;
 import hotline.node.message.MessageStatus;
+import hotline.node.message.Recalled;
 import hotline.node.message.StandingStops;
 import hotline.node.message.StatementText;
 import java.util.List;
@@ -20,7 +21,7 @@ public final class KeepOutMessages {
    * Returns the keep-outs of the node's mode that this party has sent or received, and that are
    * neither lifted nor replaced, oldest first.
    */
-  public List<MessageStatus> inEffect() {
+  public Recalled<MessageStatus> inEffect() {
     return views.urgent.keepOutsInEffect();
   }
 

@@ -9,14 +9,26 @@ import java.util.Optional;
 /** Supplies the keep-outs that obstruct. Implementations are thread-safe. */
 @FunctionalInterface
 public interface KeepOutObstacles {
-  KeepOutObstacles NONE = List::of;
+  KeepOutObstacles NONE = () -> new Checked(List.of(), List.of());
+
+  /**
+   * The keep-outs that obstruct, and whether there may be others.
+   *
+   * @param partiesOverLimit the parties that have further keep-outs, which are not checked
+   */
+  record Checked(List<KeepOutObstacle> obstacles, List<String> partiesOverLimit) {}
 
   /**
    * Returns the keep-outs of the node's mode that are checked and whose period is not over,
    * including this party's own. Each call scans the messages in memory, so call it once for each
    * search.
    */
-  List<KeepOutObstacle> obstacles();
+  Checked checked();
+
+  /** Returns the obstacles of {@link #checked}, for a caller that never calls anything clear. */
+  default List<KeepOutObstacle> obstacles() {
+    return checked().obstacles();
+  }
 
   /** Names a keep-out with its sender and place, for use in a sentence. It may have been lifted. */
   default Sentence nameOf(String id, String sender) {
