@@ -317,6 +317,20 @@ class FlightEntryTest {
   }
 
   @Test
+  void checkCommandNeitherMovesNorDeclaresAFlightThatMeetsAnOwnOne() {
+    String levels = " --floor FL200 --ceiling FL220 --declare";
+    assertThat(runNoticeCheck("44N 44E", "--label TANKER" + levels).code()).isZero();
+    String meets = "--meets " + findNoticeByLabel(southApi, "TANKER").reference();
+
+    Cli.CommandResult refused = runNoticeCheck("44N 44E", "--label VIPER" + levels);
+    assertThat(refused.code()).isEqualTo(1);
+    assertThat(refused.err()).contains("TANKER", meets);
+
+    assertThat(runNoticeCheck("44N 44E", "--label VIPER " + meets + levels).code()).isZero();
+    assertThat(findNoticeByLabel(southApi, "VIPER").band().text()).isEqualTo("FL200–FL220");
+  }
+
+  @Test
   @Order(Integer.MAX_VALUE)
   void checkIsIncompleteWhenPeerDoesNotAnswer() throws IOException {
     declareNorthFlight("NEAR", "where=10 NM around 50N 50E&levels=FL100-200&when=+10 for 3 h");

@@ -196,7 +196,8 @@ public final class NoticeCommand extends TakeOffCommands {
       @Option(
               names = "--declare",
               description =
-                  "Declare the flight if it is free of conflicts, and otherwise the alternative.")
+                  "Declare the flight if it is free of conflicts, and otherwise the alternative."
+                      + " A conflict with only your own flights has no alternative.")
           boolean declare) {
     Function<LineApi, NoticeRequest.Declare> typed =
         line -> {
@@ -224,7 +225,11 @@ public final class NoticeCommand extends TakeOffCommands {
     FlightCheck check = line.flightChecks().checkFlight(typed);
     FlightCheck.FreeAlternative alternative = check.alternative();
     if (!check.free() && alternative == null) {
-      throw new RefusedException(RefusalCodes.NO_SHIFT, check.summary());
+      String hint =
+          check.ownFlights() == null || check.ownFlights().isEmpty()
+              ? ""
+              : "If a meeting is intended, add --meets " + check.ownFlights().getFirst() + ".";
+      throw new RefusedException(RefusalCodes.NO_SHIFT, check.summary().followedBy(hint));
     }
     node.printUnlessJson(output -> {
       PreviewPrinter.printCheckResult(output, check, line.line().urgentProfile());

@@ -39,6 +39,12 @@ final class VolumeOptions {
   private @Nullable List<String> members;
 
   @Option(
+      names = "--meets",
+      paramLabel = "NOTICE",
+      description = "One of your flights that this one is meant to meet. May be repeated.")
+  private @Nullable List<String> meets;
+
+  @Option(
       names = "--at",
       paramLabel = "POSITION",
       description = "A corner of the outline (three or more), or the centre of a circle.")
@@ -152,6 +158,7 @@ final class VolumeOptions {
           .enteredLater(enteredLater)
           .route(buildRoute(node))
           .members(members)
+          .meets(meets)
           .build();
     }
     if (level != null || speed != null) {
@@ -167,6 +174,7 @@ final class VolumeOptions {
         .version(version)
         .enteredLater(enteredLater)
         .members(members)
+        .meets(meets)
         .build();
   }
 

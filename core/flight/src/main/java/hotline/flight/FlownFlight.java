@@ -5,6 +5,7 @@ import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Set;
 
 /**
@@ -98,6 +99,13 @@ public final class FlownFlight {
     return new FlownFlight(ref, next, nextTiming, company, minima);
   }
 
+  /** Returns this flight as it would be if it were also meant to meet some others. */
+  public FlownFlight meantToMeet(Set<EntityId> others) {
+    Set<EntityId> intended = new HashSet<>(company.intended);
+    intended.addAll(others);
+    return new FlownFlight(ref, airspace, timing, new Company(company.callSigns, intended), minima);
+  }
+
   /** Returns this flight as another party can know it. The delay of a broad flight is secret. */
   public FlownFlight withoutRoute() {
     return airspace.isBroad() ? with(airspace.withoutRoute(), Timing.DECLARED) : this;
@@ -114,6 +122,6 @@ public final class FlownFlight {
   }
 
   boolean isMeantToMeet(FlownFlight other) {
-    return company.intended.contains(other.id());
+    return company.intended.contains(other.id()) || other.company.intended.contains(id());
   }
 }

@@ -101,8 +101,12 @@ final class DayMoves {
           .clearExceptOf(mentionedIn(check.summary()));
     }
     DayPress press = DayPress.of(button + " after Check: " + check.summary(), flight, request);
-    // The member "free" says nothing about the party's own flights, so the text must name them.
-    return check.free() ? press.clearExceptOf(mentionedIn(check)) : press;
+    // A flight that meets only the party's own flights must be clear of all that are not named.
+    boolean meetsNoOther =
+        check.preview().conflicts().isEmpty()
+            && check.preview().obstacles().isEmpty()
+            && check.preview().gaps().isEmpty();
+    return meetsNoOther ? press.clearExceptOf(mentionedIn(check)) : press;
   }
 
   Optional<DayPress> findMove(DayFlight flight) {

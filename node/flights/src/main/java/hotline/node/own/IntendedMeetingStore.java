@@ -50,6 +50,15 @@ public final class IntendedMeetingStore {
     return partnersByFlight.getOrDefault(flight, Set.of());
   }
 
+  /** Returns whether a flight can be meant to meet some others, without exceeding any limit. */
+  public boolean canAdd(EntityId flight, Set<EntityId> partners) {
+    List<EntityId> added =
+        partners.stream().filter(it -> !partnersOf(flight).contains(it)).toList();
+    return !added.contains(flight)
+        && partnersOf(flight).size() + added.size() <= PARTNERS_MAX
+        && added.stream().allMatch(each -> partnersOf(each).size() < PARTNERS_MAX);
+  }
+
   /** Returns a value that changes whenever the pairs do. */
   public Object version() {
     return partnersByFlight;

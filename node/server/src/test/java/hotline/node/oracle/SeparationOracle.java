@@ -137,7 +137,8 @@ public final class SeparationOracle {
         offer == null
             ? enteredFlight
             : enteredFlight.movedBy(Point.ORIGIN, offer.verticalFeet(), offer.seconds());
-    if (check.free() || offer != null) {
+    // A flight that meets only its own party's is not free, but must be clear of the other's.
+    if (check.preview().conflicts().isEmpty() || offer != null) {
       checker.checkConflictFree(enteredFlight, chosen, earlierFlights);
     }
     driver.submit(enteredFlight.party(), offer == null ? request : offer.notice());

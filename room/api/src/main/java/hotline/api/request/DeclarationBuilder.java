@@ -26,6 +26,7 @@ public final class DeclarationBuilder {
   private @Nullable Boolean broad;
   private @Nullable List<Volume> privateVolumes;
   private @Nullable Continuation continuation;
+  private @Nullable List<String> meets;
 
   DeclarationBuilder(String category) {
     this.category = category;
@@ -45,6 +46,7 @@ public final class DeclarationBuilder {
     broad = original.broad();
     privateVolumes = original.privateVolumes();
     continuation = original.continuation();
+    meets = original.meets();
   }
 
   public DeclarationBuilder entity(@Nullable String entity) {
@@ -112,6 +114,11 @@ public final class DeclarationBuilder {
     return this;
   }
 
+  public DeclarationBuilder meets(@Nullable List<String> meets) {
+    this.meets = meets;
+    return this;
+  }
+
   public Declare build() {
     return new Declare(
         entity,
@@ -126,6 +133,7 @@ public final class DeclarationBuilder {
         members,
         broad,
         privateVolumes,
-        continuation);
+        continuation,
+        meets);
   }
 }

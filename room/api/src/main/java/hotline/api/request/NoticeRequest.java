@@ -35,6 +35,8 @@ public sealed interface NoticeRequest extends Request {
    *     case {@code volumes} are its blocks; otherwise null
    * @param continuation how the area of which this flight is a period continues; null declares a
    *     single flight, and leaves an amended one as it is
+   * @param meets the ids or references of this party's flights that it is meant to meet, besides
+   *     those that are marked already; null for none
    */
   @Operation(path = "/notices", summary = "Declare or amend a notice", right = Right.SPEAK)
   record Declare(
@@ -50,7 +52,8 @@ public sealed interface NoticeRequest extends Request {
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> members,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean broad,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Volume> privateVolumes,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Continuation continuation)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Continuation continuation,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> meets)
       implements NoticeRequest {
     /**
      * Replaces a null list of volumes with an empty list, so that a request with a route can omit

@@ -9,6 +9,7 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
+import hotline.line.base.EntityId;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -106,7 +108,10 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!live.isEmpty()) {
       summary = withCaution(summary, Sentence.of("notice.check.live-flights", live));
     }
-    boolean meetsNothing = preview.conflicts().isEmpty() && preview.obstacles().isEmpty();
+    boolean meetsNothing =
+        preview.conflicts().isEmpty()
+            && preview.obstacles().isEmpty()
+            && advice.ownFlights().isEmpty();
     // The urgent profile is permanent, so it does not refuse every check, as other gaps do.
     List<Sentence> gaps = new ArrayList<>(advice.gaps());
     context.config().urgentProfile().ifPresent(profile -> gaps.remove(profile.sentence()));
@@ -159,11 +164,13 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
 
   private FlightAdvisor.Advice findConflictsAndAlternative(
       DraftedFlight flight, NoticeRequest.Declare request) {
+    Set<EntityId> intended = planning.intendedPartnersOf(request, flight.notice().entity());
     try {
       return advisor.checkDraft(
           request.entity() == null ? null : flight.notice().entity(),
           request.withoutBlocks(),
-          flight.airspace());
+          flight.airspace(),
+          intended);
     } catch (RefusedException e) {
       throw incompleteCheckException(e.reply().sentence());
     }

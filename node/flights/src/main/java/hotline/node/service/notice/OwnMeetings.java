@@ -134,9 +134,7 @@ public final class OwnMeetings {
     EntityId other = flights.getLast();
     IntendedMeetingStore stored = store.intendedMeetings();
     int partnersMax = IntendedMeetingStore.PARTNERS_MAX;
-    if (one.equals(other)
-        || (request.intended()
-            && flights.stream().anyMatch(each -> stored.partnersOf(each).size() >= partnersMax))) {
+    if (one.equals(other) || (request.intended() && !stored.canAdd(one, Set.of(other)))) {
       return Reply.refused(
           RefusalCodes.NOT_UNDERSTOOD, Sentence.of("meeting.refused", partnersMax));
     }

@@ -28,6 +28,7 @@ import hotline.node.details.DetailExchange;
 import hotline.node.message.StatementText;
 import hotline.node.own.AircraftIdentifierStore;
 import hotline.node.own.EnteredFlightStore;
+import hotline.node.own.IntendedMeetingStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.FlightTimes;
 import hotline.node.service.common.KeepOutCrossing;
@@ -41,9 +42,12 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -186,6 +190,7 @@ public final class PlanningService {
     try {
       FlightReader.Flight flight = flightReader.read(request, amended, terms);
       NoticeRef ref = refOf(amended);
+      Set<EntityId> partners = intendedPartnersOf(request, ref.entity());
       List<String> members = flight.members();
       AircraftIdentifierStore identifiers = store.aircraftIdentifiers();
       store.enteredFlights().saveSource(ref, request);
@@ -202,7 +207,9 @@ public final class PlanningService {
               ref,
               request.category(),
               request.label(),
-              EnteredFlightStore.toJson(request, flight.addedCount()),
+              // The marks are stored apart, because they can be removed, and their flights can end.
+              EnteredFlightStore.toJson(
+                  request.toBuilder().meets(null).build(), flight.addedCount()),
               flight.airspace(),
               request.answers(),
               normaliseReleaseRecipients(request.release()),
@@ -211,6 +218,11 @@ public final class PlanningService {
       // An amendment that is refused must not change the members of the flight.
       if (members != null && reply.done()) {
         identifiers.putMembers(ref.entity(), members);
+      }
+      if (reply.done()) {
+        for (EntityId each : partners) {
+          store.intendedMeetings().set(ref.entity(), each, true);
+        }
       }
       reply = flight.readBack().isEmpty() ? reply : withNoteIfSuccessful(reply, flight.readBack());
       return blocks.isEmpty()
@@ -225,6 +237,27 @@ public final class PlanningService {
     } catch (IllegalArgumentException e) {
       return Reply.refused(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  /**
+   * Returns the flights that a request names as meant to meet its flight.
+   *
+   * @throws RefusedException if one is not another flight of this party, or would have too many
+   */
+  public Set<EntityId> intendedPartnersOf(NoticeRequest.Declare request, EntityId flight) {
+    Set<EntityId> partners = new HashSet<>();
+    for (String each : Objects.requireNonNullElse(request.meets(), List.<String>of())) {
+      partners.add(
+          findOwn(each)
+              .orElseThrow(() -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, each))
+              .entity());
+    }
+    if (!store.intendedMeetings().canAdd(flight, partners)) {
+      throw new RefusedException(
+          RefusalCodes.NOT_UNDERSTOOD,
+          Sentence.of("meeting.refused", IntendedMeetingStore.PARTNERS_MAX));
+    }
+    return partners;
   }
 
   private NoticeRef refOf(@Nullable Notice amended) {

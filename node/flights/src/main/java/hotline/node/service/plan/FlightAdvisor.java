@@ -7,6 +7,7 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
+import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
@@ -116,10 +117,14 @@ public final class FlightAdvisor {
    * @param amendedNoticeId this party's notice that the volumes would replace, or null for a new
    *     flight
    * @param entered the request from which the volumes were parsed
+   * @param intended the flights that the request names as meant to meet it
    * @throws RefusedException if the other parties' volumes cannot be obtained
    */
   public Advice checkDraft(
-      @Nullable EntityId amendedNoticeId, NoticeRequest.Declare entered, FlightAirspace airspace) {
+      @Nullable EntityId amendedNoticeId,
+      NoticeRequest.Declare entered,
+      FlightAirspace airspace,
+      Set<EntityId> intended) {
     Notice replaced =
         amendedNoticeId == null
             ? null
@@ -135,7 +140,10 @@ public final class FlightAdvisor {
     NoticeRef ref = replaced == null ? DRAFT_NOTICE_REF : replaced.versionRef();
     MovableFlight flight =
         new MovableFlight(
-            surveyFactory.flown().flightOf(ref, airspace, entered, survey.terms()),
+            surveyFactory
+                .flown()
+                .flightOf(ref, airspace, entered, survey.terms())
+                .meantToMeet(intended),
             replaced,
             Displacement.NONE,
             locks,
@@ -181,7 +189,10 @@ public final class FlightAdvisor {
       if (!conflicts.isEmpty()) {
         alternative =
             ownLevel.or(() ->
-                moveThatResolvesAllConflicts(Planner.resolveOne(problem, ref))
+                findAlternativeMove(
+                        problem,
+                        ref,
+                        move -> !own.isEmpty() && meetsOwnFlightAfter(move, ref, survey))
                     .flatMap(move ->
                         toAlternative(
                             flight, move, Planner.endsAtOpposedLevel(problem, ref, move))));
@@ -196,11 +207,35 @@ public final class FlightAdvisor {
     }
     alternative
         .map(each -> new Displacement(each.feet(), TimeUnit.SECONDS.toMicros(each.seconds())))
-        .ifPresent(
-            move -> cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory)));
+        .ifPresent(move -> {
+          if (!own.isEmpty() && meetsOwnFlightAfter(move, ref, survey)) {
+            cautions.add(Sentence.of("meeting.remains"));
+          }
+          cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory));
+        });
     cautions.removeIf(each -> each.isEmpty() || gaps.contains(each));
     return new Advice(
         conflicts, alternative, ownLevel, lastResort, ownFlights, gaps, List.copyOf(cautions));
+  }
+
+  /** Returns the best move that resolves the conflicts, and is not undesirable if that can be. */
+  private static Optional<Displacement> findAlternativeMove(
+      PlanningProblem<NoticeRef> problem, NoticeRef flight, Predicate<Displacement> isUndesirable) {
+    return moveThatResolvesAllConflicts(Planner.resolveOne(problem, flight))
+        .map(best ->
+            isUndesirable.test(best)
+                ? moveThatResolvesAllConflicts(
+                        Planner.resolveOne(forbidding(problem, isUndesirable), flight))
+                    .orElse(best)
+                : best);
+  }
+
+  private static boolean meetsOwnFlightAfter(
+      Displacement move, NoticeRef flight, TrafficSurvey survey) {
+    return survey
+        .findingsOf(flight)
+        .remainingAfter(move)
+        .anyMatch(it -> it.kind() == Kind.OWN_FLIGHT);
   }
 
   private PlanningProblem<NoticeRef> problemOfDraft(MovableFlight draft, TrafficSurvey survey) {

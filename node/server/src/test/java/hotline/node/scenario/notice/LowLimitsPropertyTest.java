@@ -67,7 +67,8 @@ class LowLimitsPropertyTest {
         case OTHER_FLIGHT ->
             EnumSet.of(
                 Question.CHECK, Question.PREVIEW, Question.READY, Question.BOARD, Question.LIST);
-        case OWN_FLIGHT -> EnumSet.of(Question.READY, Question.BOARD, Question.LIST);
+        case OWN_FLIGHT ->
+            EnumSet.of(Question.CHECK, Question.READY, Question.BOARD, Question.LIST);
         case WARNING, STOP -> EnumSet.of(Question.CAUTIONS);
       };
     }
