@@ -6,10 +6,6 @@ import static hotline.node.tls.TlsNodePair.assertSucceeded;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import hotline.api.request.CallRequest;
 import hotline.api.view.CallViews.CallState;
 import hotline.testkit.Await;
@@ -33,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tests both ports of a running node with what browsers, proxies, programs and other parties' nodes
@@ -48,32 +43,21 @@ class ClientSituationsTest {
   private static final String EXPECT = "Expect: 100-continue";
   private static final String UPLOAD = "POST /line/v1/evidence/bytes";
   private static final String BYTES = "Content-Type: application/octet-stream";
-  private static final ListAppender<ILoggingEvent> LOG = new ListAppender<>();
-  private static final List<String> LOGGERS = List.of("hotline.node.web", "org.eclipse.jetty");
 
   private static ServedLine line;
 
   @BeforeAll
   static void startLine(@TempDir Path folder) throws Exception {
     line = new ServedLine(folder);
-    LOG.start();
-    LOGGERS.forEach(name -> ((Logger) LoggerFactory.getLogger(name)).addAppender(LOG));
   }
 
   @AfterEach
   void closeClients() throws IOException {
-    line.closeClients();
-    List<ILoggingEvent> events;
-    synchronized (LOG) {
-      events = List.copyOf(LOG.list);
-      LOG.list.clear();
-    }
-    assertThat(events).noneMatch(each -> each.getLevel().equals(Level.ERROR));
+    line.endSituation();
   }
 
   @AfterAll
   static void stopLine() throws IOException {
-    LOGGERS.forEach(name -> ((Logger) LoggerFactory.getLogger(name)).detachAppender(LOG));
     line.close();
   }
 

@@ -5,6 +5,10 @@ import static hotline.node.tls.TlsNodePair.SOUTH;
 import static hotline.node.tls.TlsNodePair.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import hotline.api.auth.Role;
 import hotline.api.request.CallRequest;
 import hotline.api.request.MessageRequest;
@@ -35,12 +39,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
+import org.slf4j.LoggerFactory;
 
 /** A line over TLS whose host, North, has accounts and a traffic feed, with clients for North. */
 final class ServedLine implements AutoCloseable {
   static final String PASSWORD = "correct+horse+battery";
   static final String JSON = "Content-Type: application/json";
   static final String FORM = "Content-Type: application/x-www-form-urlencoded";
+
+  private static final List<String> LOGGERS = List.of("hotline.node.web", "org.eclipse.jetty");
 
   final SimulatedLink link = new SimulatedLink();
   final TlsNodePair pair;
@@ -52,6 +59,7 @@ final class ServedLine implements AutoCloseable {
   private final PasswordHash password =
       PasswordHash.of(PASSWORD.replace('+', ' '), TlsNodePair.RANDOM);
   private final List<RawHttpClient> clients = new ArrayList<>();
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   private int accountCount;
 
   ServedLine(Path folder) throws IOException, GeneralSecurityException {
@@ -68,6 +76,8 @@ final class ServedLine implements AutoCloseable {
             TestTlsContexts.loadAuthority(pair.dataFolder(SOUTH)), SOUTH, -1, 10);
     pair.waitUntil(
         () -> north().api().traffic().feeds().getFirst().reports() > 0, "traffic arrives");
+    log.start();
+    LOGGERS.forEach(name -> ((Logger) LoggerFactory.getLogger(name)).addAppender(log));
   }
 
   private void feedTraffic() {
@@ -152,11 +162,24 @@ final class ServedLine implements AutoCloseable {
 
   /** Signs a new officer in, and returns the headers with the session's cookie and form token. */
   String signIn() throws IOException {
+    return openSession(signInForm(addOfficer(), PASSWORD));
+  }
+
+  /** Sends a request that opens a session, and returns headers as {@link #signIn} does. */
+  String openSession(String request) throws IOException {
     try (RawHttpClient browser = browser()) {
-      var signedIn = browser.call(signInForm(addOfficer(), PASSWORD));
-      String cookie = "Cookie: " + signedIn.header("Set-Cookie").replaceAll(";.*", "");
+      var opened = browser.call(request);
+      assertThat(opened.status()).as(opened.body()).isEqualTo(303);
+      String cookie = "Cookie: " + opened.header("Set-Cookie").replaceAll(";.*", "");
       String csrf = browser.call(head("GET /", cookie)).body().lines().findFirst().orElseThrow();
       return cookie + "\r\nX-Hotline-Form: " + csrf;
+    }
+  }
+
+  /** Sends a request to the port of the pages on a new connection, and returns the status. */
+  int statusOf(String request) throws IOException {
+    try (RawHttpClient client = browser()) {
+      return client.call(request).status();
     }
   }
 
@@ -226,15 +249,23 @@ final class ServedLine implements AutoCloseable {
     return id;
   }
 
-  void closeClients() throws IOException {
+  /** Closes all clients, and asserts that the server has logged no error since the last call. */
+  void endSituation() throws IOException {
     for (RawHttpClient each : clients) {
       each.close();
     }
     clients.clear();
+    List<ILoggingEvent> events;
+    synchronized (log) {
+      events = List.copyOf(log.list);
+      log.list.clear();
+    }
+    assertThat(events).noneMatch(each -> each.getLevel().equals(Level.ERROR));
   }
 
   @Override
   public void close() throws IOException {
+    LOGGERS.forEach(name -> ((Logger) LoggerFactory.getLogger(name)).detachAppender(log));
     closed.countDown();
     receiver.close();
     pair.close();

@@ -68,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 public final class LineServer implements AutoCloseable {
   private final Sessions sessions;
   private final AccessGuard accessGuard;
+  private final VisitorLookup visitors;
   private final ApiAuthenticator apiAuthenticator;
   private final ScopedTokenGuard scopedTokens;
   private final DownloadAudit downloadAudit;
@@ -126,8 +127,7 @@ public final class LineServer implements AutoCloseable {
             new FailedAttempts(clock),
             sessionCookieName(settings, token),
             hostNames);
-    VisitorLookup visitors =
-        new VisitorLookup(Accounts.inDataFolder(settings.dataFolder()), clock, singleSignOn);
+    visitors = new VisitorLookup(Accounts.inDataFolder(settings.dataFolder()), clock, singleSignOn);
     renderLimiter = new RenderLimiter(() -> line.urgentOnly().isPresent());
     apiAuthenticator = new ApiAuthenticator(accessGuard, visitors, line);
     SignInRoutes signIn = new SignInRoutes(pages, accessGuard, tickets, visitors, singleSignOn);
@@ -223,7 +223,10 @@ public final class LineServer implements AutoCloseable {
     return Optional.of(dispatch(incoming));
   }
 
-  /** Returns the connection's owner: an account, a browser session, or the holders of a token. */
+  /**
+   * Returns the connection's owner: an account, a browser session, or the holders of a token. A
+   * session that has been ended has none, so that it cannot use up the share of its account.
+   */
   private Optional<Object> connectionOwner(WebRequest request) {
     Optional<ScopedToken> scopedToken = scopedTokens.findValidToken(request);
     if (scopedToken.isPresent()) {
@@ -233,6 +236,7 @@ public final class LineServer implements AutoCloseable {
         ? Optional.of(accessGuard)
         : accessGuard
             .findSession(request)
+            .filter(each -> each.account().isEmpty() || visitors.findAccount(each).isPresent())
             .map(session -> session.account().<Object>map(a -> a).orElse(session));
   }
 
