@@ -249,7 +249,8 @@ class PagesDuringOutageTest {
         Events events = new Events(page("/events"))) {
       String stop = sendFromNorth(MessageKind.STOP);
       events.awaitText(stop);
-      String paths = "/ /todo /traffic /messages /keep-out /calls /paper /settings /menu /help";
+      String paths =
+          "/ /flights /todo /traffic /messages /keep-out /calls /paper /settings /menu /help";
       for (String path : (paths + " /messages/" + stop + " /paper/" + stop).split(" ", -1)) {
         String html = get(page(path));
         assertThat(html.contains("alarm-title") && !html.contains(FAILED_CARD)).as(path).isTrue();

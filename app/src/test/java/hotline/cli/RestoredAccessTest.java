@@ -7,6 +7,8 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.query.LineApi;
+import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.net.CookieManager;
 import java.net.URI;
@@ -16,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -63,14 +66,17 @@ class RestoredAccessTest {
         south,
         "notice declare --category transit --radius 5NM --floor FL310 --ceiling FL330",
         "--start +10 --end +40 --at zurich --label " + LABEL);
-    submit(south, "message send text " + TEXT);
+    String text = submit(south, "message send text " + TEXT);
     long _ = TwoPartyLine.awaitConfirmed(south);
     line.stopNode(south);
     runSuccessfully("backup --plain-text --data", south, "--out", temp.resolve("south.zip"));
     Files.move(south, temp.resolve("lost"));
     assertThat(runSuccessfully("restore --data", south, temp.resolve("south.zip")).out())
         .contains("hotline officer confirm");
-    line.startNode(south);
+    LineApi restored = line.startNode(south).api();
+    // Until the record has pushed this message into memory, no page could reveal it.
+    Await.atMost(Duration.ofMinutes(1))
+        .until(() -> restored.fromMemory().messages().message(text).isPresent(), "the text");
     post("/sign-in", "name=anna&code=&password=" + PASSWORD);
   }
 
@@ -101,9 +107,12 @@ class RestoredAccessTest {
         .contains("restored from a backup");
     assertThat(runForJson(south, "message list").toString()).doesNotContain("Hello");
     assertThat(post("/account", "form=sessions&csrf=" + csrf()).statusCode()).isEqualTo(403);
+    assertThat(keepOutPreviews()).noneMatch(each -> each.contains(LABEL));
+
     assertUrgentMessagesWork();
 
     runSuccessfully("officer confirm --data", south);
+    assertThat(keepOutPreviews()).allMatch(each -> each.contains(LABEL));
 
     for (String path : List.of("/line/v1/notices", layerPath)) {
       assertThat(call(namedToken, path).statusCode()).as(path).isEqualTo(200);
@@ -114,6 +123,44 @@ class RestoredAccessTest {
     assertThat(call(oldApiToken, "/line/v1/line").statusCode()).isEqualTo(401);
     assertThat(runSuccessfully("officer audit --data", south).out())
         .contains("while-unconfirmed", "restore-confirmed");
+  }
+
+  @Test
+  void restrictionOutlastsARestartAndSparesOnlyTheNewToken() throws Exception {
+    Path password = temp.resolve("password");
+    runSuccessfully("officer add boris --role officer --data", south, "--password-file", password);
+    line.stopNode(south);
+    line.startNode(south);
+    post("/sign-in", "name=boris&code=&password=" + PASSWORD);
+    assertThat(get("/flights").body()).contains("Your account awaits confirmation");
+
+    post(runForJson(south, "page").asString().substring(origin.length()), "");
+    assertThat(get("/flights").body()).contains(LABEL);
+
+    runSuccessfully("officer disable anna --data", south);
+    runSuccessfully("token revoke all --data", south);
+    assertThat(Cli.run("officer confirm --data", temp.resolve("misspelt")).code()).isNotZero();
+    runSuccessfully("officer confirm --data", south);
+    assertThat(call(namedToken, "/line/v1/alarms").statusCode()).isEqualTo(401);
+    assertThat(post("/sign-in", "name=anna&code=&password=" + PASSWORD).statusCode())
+        .isEqualTo(401);
+  }
+
+  /** Previews a keep-out around the flight on its page, while typing, and through the API. */
+  private List<String> keepOutPreviews() throws Exception {
+    String where = "where=20+NM+around+47.46N+8.55E";
+    String volume = "{\"volume\":{\"outline\":[\"47.46N 8.55E\"],\"radius\":\"20 NM\"}}";
+    HttpRequest query =
+        request("/line/v1/keep-out/preview")
+            .header("Origin", origin)
+            .header("X-Hotline-Form", csrf())
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(volume))
+            .build();
+    return List.of(
+        get("/keep-out?" + where).body().replaceFirst("(?s).*id=.check.(.*?)</section>.*", "$1"),
+        post("/act/check", where + "&checked=/act/keep-out&csrf=" + csrf()).body(),
+        browser.send(query, BodyHandlers.ofString()).body());
   }
 
   private void assertUrgentMessagesWork() throws Exception {
@@ -131,6 +178,7 @@ class RestoredAccessTest {
     awaitJson(south, "message alarms", all -> hasElementWithField(all, "id", stop));
     assertThat(call(namedToken, "/line/v1/alarms").body()).contains(stop);
     assertThat(get("/").body()).contains("STOP from North");
+    assertThat(get("/messages").body()).contains(stop, "DISTRESS");
     assertThat(post("/act/messages/" + stop + "/accept", "post=duty&officer=anna").statusCode())
         .isEqualTo(303);
     assertThat(get("/messages/" + stop).statusCode()).isEqualTo(200);

@@ -5,7 +5,7 @@
 @param Navigation.Tab tab
 <div class="${tab != null && tab.path().equals("/") ? "page-head hide" : "page-head"}">
   <h1>${title}</h1>
-  @if(page.request().path().equals(hotline.console.notice.FlightBoard.PATH))@template.lane.counts(page)@endif
+  @if(page.request().path().equals(hotline.console.notice.FlightBoard.PATH) && page.api().urgentOnly().isEmpty())@template.lane.counts(page)@endif
   @if(tab != null && tab.entriesFor(page).size() > 1)
     <nav class="subnav" id="subnav" aria-label="${page.text("frame.section")}" data-live>
       @for(var entry : tab.entriesFor(page))

@@ -4,7 +4,7 @@
 @param hotline.console.page.PageContext page
 @param hotline.console.message.MessageText text
 !{var message = text.message();}
-@if(text.canBeAnswered() && page.offers(Right.SPEAK))
+@if(text.canBeAnswered() && page.offers(message.urgent() ? Right.RESPOND : Right.SPEAK))
   !{var form = page.form(MessageRequest.Answer.class, message.id()).withId("quick");}
   @for(var word : text.quickAnswers())
     @template.part.form(form, css = "commits answer", explain = false, body = @`

@@ -114,7 +114,7 @@ final class FormActionHandler {
       if (act.path().equals(List.of("notices"))) {
         verdict = new NoticeForm(api, form).renderPreview(page, notes, false);
       } else if (KeepOutForm.handles(act.path())) {
-        verdict = new KeepOutForm(api, form).renderPreview(page, notes);
+        verdict = new KeepOutForm(page.api(), form).renderPreview(page, notes);
       } else if (act.path().equals(List.of("evidence"))) {
         verdict = TrackPreview.render(page);
       }

@@ -414,7 +414,7 @@ public final class NodeApi implements LineApi {
 
   @Override
   public KeepOutApi keepOuts() {
-    return keepOuts;
+    return memoryView == null ? keepOuts.withBlindPreviews() : keepOuts;
   }
 
   @Override

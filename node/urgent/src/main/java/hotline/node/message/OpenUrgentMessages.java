@@ -106,9 +106,14 @@ public final class OpenUrgentMessages implements NodeQueries.AlarmQueries {
         .map(each -> toViews(List.of(each)).getFirst());
   }
 
+  /** Returns only urgent messages, because accounts that await confirmation see this list. */
   @Override
   public List<MessagingViews.Message> messages(int limit) {
-    return toViews(messageFinder.latestMessages(limit));
+    return toViews(
+        messageFinder
+            .findMessages(each -> each.lane() == Lane.URGENT, _ -> true)
+            .limit(limit)
+            .toList());
   }
 
   @Override

@@ -21,7 +21,8 @@ public interface LineApi
   /**
    * Returns the view from which alarms are shown. Its queries wait for no file and no lock of the
    * record, so they work while the disk hangs. It behaves as if the record were closed, except that
-   * it knows the last terms, watches and flights. Its open messages are only the urgent ones.
+   * it knows the last terms, watches and flights. It lists only urgent messages. Accounts that
+   * await confirmation after a restore see the node through it.
    */
   default LineApi fromMemory() {
     return this;

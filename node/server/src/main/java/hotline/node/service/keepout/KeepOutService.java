@@ -404,9 +404,29 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
         check, stoppedBy, currentServices.get().context().limits().keepOuts());
   }
 
+  /** Returns these queries with previews that reveal no flight or aircraft. */
+  public KeepOutApi withBlindPreviews() {
+    return new KeepOutApi() {
+      @Override
+      public List<KeepOutViews.KeepOut> keepOutsInEffect() {
+        return KeepOutService.this.keepOutsInEffect();
+      }
+
+      @Override
+      public KeepOutViews.KeepOutPreview previewKeepOut(KeepOutRequest.SendKeepOut keepOut) {
+        Services all = currentServices.get();
+        return preview(new Services(all.context(), all.sender(), all.messages(), null), keepOut);
+      }
+    };
+  }
+
   @Override
   public KeepOutViews.KeepOutPreview previewKeepOut(KeepOutRequest.SendKeepOut keepOut) {
-    Services services = currentServices.get();
+    return preview(currentServices.get(), keepOut);
+  }
+
+  private KeepOutViews.KeepOutPreview preview(
+      Services services, KeepOutRequest.SendKeepOut keepOut) {
     var parsed = KeepOutParser.parse(keepOut.volume(), services.context().bandReader());
     List<Position> enclosed = parsed.enclosed();
     String text = KeepOutText.format(parsed.area(), Optional.empty());

@@ -98,6 +98,10 @@ public final class ApiAuthenticator {
     accessGuard.requireCsrfToken(
         request, request.header().apply(CSRF_TOKEN_HEADER).map(List::of).orElse(List.of()));
     List<String> path = request.segmentsAfterPrefix("line", "v1").orElseThrow();
+    if (visitor.unconfirmed() && !Rights.isActingFormPath("/act/" + String.join("/", path))) {
+      // This is a query, which uses POST only because it has a body.
+      throw unconfirmedException();
+    }
     var action = new Rights.AttemptedAction(path, call::bodyStringField);
     // The watch is looked up only if it is needed, so that a STOP never waits for the record.
     Rights.findDenial(visitor, action, line)

@@ -44,7 +44,9 @@ export async function refresh() {
     const answer = await fetch(address, { credentials: "same-origin", cache: "no-store" });
     isSignedOut = answer.status === 401;
     if (!answer.ok && !FRAMED_STATUSES.includes(answer.status)) return;
-    showUpdate(await answer.text(), request.number, request.page);
+    const html = await answer.text();
+    showUpdate(html, request.number, request.page);
+    if (!request.page.aborted && hasOutlivedRestriction(html)) hotline.open(address);
     synchroniseClock();
     shownChange = request.change;
     upToDateAt = request.at;
@@ -59,6 +61,15 @@ export async function refresh() {
     pauseTimer = setTimeout(endPause, isAwaited ? PAUSE_MS : pauseMs);
     isAwaited = false;
   }
+}
+
+/**
+ * Returns whether the page says that only urgent messages work, although it is available again.
+ * @param {string} html the page as it is now
+ */
+function hasOutlivedRestriction(html) {
+  const notice = "html:not([data-loading]) #uo";
+  return document.querySelector(notice) !== null && !hotline.parse(html).querySelector(notice);
 }
 
 function endPause() {
