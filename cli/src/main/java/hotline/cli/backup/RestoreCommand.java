@@ -90,7 +90,7 @@ public final class RestoreCommand implements Callable<Integer> {
                 QuantityText.formatCount(restored.entries(), "entries", "entry")));
     for (String each : restored.missing()) {
       output.printLine(
-          "The backup is incomplete: it lacks the damaged %s. %s"
+          "The backup is incomplete: it lacks what was lost from the damaged %s. %s"
               .formatted(each, new DatabaseDamage(each, true).describeContents()),
           Tone.BAD);
     }

@@ -89,7 +89,7 @@ public record DatabaseDamage(String database, boolean isSetAside) {
   /** Returns what has happened to the database, and which data that concerns. */
   public Sentence describe() {
     if (isSetAside && database.equals("private.db")) {
-      return Sentence.of("database.recovered", database).followedBy(describeContents());
+      return Sentence.of("database.recovered", database);
     }
     return (isSetAside
             ? Sentence.of("database.set-aside", database)

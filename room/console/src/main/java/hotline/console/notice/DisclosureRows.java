@@ -13,11 +13,13 @@ import java.util.function.Supplier;
  * @param none the text to show if there are no rows
  */
 public record DisclosureRows<T>(List<T> rows, Html none) {
-  /** Runs a query. {@code noneKey} names the text for an empty result. */
+  /** Runs a query. {@code noneKey} names the text for an empty result of a complete log. */
   public static <T> DisclosureRows<T> read(
       PageContext page, String noneKey, Supplier<List<T>> query) {
     try {
-      return new DisclosureRows<>(query.get(), page.text(noneKey));
+      boolean hasGap = page.api().disclosures().disclosureGap().incompleteUntil() != null;
+      return new DisclosureRows<>(
+          query.get(), page.text(hasGap ? "disclosures.gap.none" : noneKey));
     } catch (RefusedException e) {
       return new DisclosureRows<>(List.of(), page.localise(e.reply().sentence()));
     }
