@@ -105,8 +105,7 @@ final class ActionSelector {
     this.surroundings = surroundings;
     this.self = self;
     terrain = new TerrainClearance(scene, surroundings, self.state);
-    geometry =
-        new PairGeometry(self, other, scene.comparison(self, other, 0, /* isAlerted= */ true));
+    geometry = new PairGeometry(self, other, scene.comparison(self, other));
     picturesOfOtherNode = geometry.picturesOfOtherNode();
     AvoidingAction shown = advised.apply(other.id);
     shownForOther = shown == null ? List.of() : List.of(shown);

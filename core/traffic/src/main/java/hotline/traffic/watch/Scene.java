@@ -361,27 +361,43 @@ public final class Scene {
         toAdvicePoints(self, path));
   }
 
+  /** Returns the comparison for the paths of the two aircraft for which an action is selected. */
+  PathComparison comparison(ActionPaths self, ActionPaths other) {
+    PairMinima pair = minimaOf(self.id, other.id);
+    return toComparison(
+        self.state,
+        other.state,
+        minimaOnWay(pair, self.state, other.state, 0)
+            .larger(pair.forAction(self.state, other.state)));
+  }
+
   /**
-   * Returns a comparison for paths of two aircraft. It uses the largest of the minima at their
-   * present positions and at their closest approach, by which the first has climbed {@code
-   * climbFt}.
+   * Returns the comparisons that the paths of an aircraft and a third one must all pass. If the
+   * pair has larger minima than two strangers, the smaller ones count too. An aircraft that is
+   * 1,000 ft away already infringes 2,000 ft, so those alone would permit a climb through its
+   * level.
    *
-   * @param isAlerted whether the two are the pair for which an action is selected
+   * @param climbFt how far the first aircraft has climbed by the closest approach
    */
-  PathComparison comparison(
-      ActionPaths first, ActionPaths second, double climbFt, boolean isAlerted) {
-    AircraftSnapshot self = first.state;
-    AircraftSnapshot other = second.state;
-    PairMinima pair = minimaOf(first.id, second.id);
-    double closestInS = self.relativeTo(other).nearest(0, LOOK_AHEAD_MAX_S);
-    Minima minima =
-        pair.between(self, 0, other, 0)
-            .larger(
-                pair.between(
-                    self.extrapolatedBy(closestInS), climbFt, other.extrapolatedBy(closestInS), 0));
-    if (isAlerted) {
-      minima = minima.larger(pair.forAction(self, other));
-    }
+  List<PathComparison> comparisonsWithThird(ActionPaths self, ActionPaths third, double climbFt) {
+    return Stream.of(minimaOf(self.id, third.id), new PairMinima(minimaLookup.betweenStrangers()))
+        .distinct()
+        .map(pair -> minimaOnWay(pair, self.state, third.state, climbFt))
+        .distinct()
+        .map(minima -> toComparison(self.state, third.state, minima))
+        .toList();
+  }
+
+  /** Returns the largest of the minima at the present positions and at the closest approach. */
+  private static Minima minimaOnWay(
+      PairMinima pair, AircraftSnapshot self, AircraftSnapshot other, double climbFt) {
+    double inS = self.relativeTo(other).nearest(0, LOOK_AHEAD_MAX_S);
+    return pair.between(self, 0, other, 0)
+        .larger(pair.between(self.extrapolatedBy(inS), climbFt, other.extrapolatedBy(inS), 0));
+  }
+
+  private PathComparison toComparison(
+      AircraftSnapshot self, AircraftSnapshot other, Minima minima) {
     return new PathComparison(
         other.heightBasisWith(self).applyTo(minima, datumMarginFt),
         0,

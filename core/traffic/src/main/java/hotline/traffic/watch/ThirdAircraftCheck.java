@@ -132,13 +132,7 @@ final class ThirdAircraftCheck {
     for (ActionPaths third : thirdAircraft) {
       for (SampledPath without : self.unadvised) {
         SampledPath flown = self.flyLate(without, action, delayS);
-        if (approaches(
-            third.unadvised,
-            List.of(flown),
-            without,
-            comparison(third, flown),
-            keptDistance,
-            PairGeometry.TOLERANCE)) {
+        if (approaches(third, flown, without, keptDistance)) {
           return true;
         }
       }
@@ -156,7 +150,12 @@ final class ThirdAircraftCheck {
    * @param without the path without the action
    */
   private boolean couldApproach(ActionPaths third, List<SampledPath> flown, SampledPath without) {
-    PathComparison watched = comparison(third, flown.getLast());
+    return comparisons(third, flown.getLast()).stream()
+        .anyMatch(watched -> couldApproach(third, flown, without, watched));
+  }
+
+  private boolean couldApproach(
+      ActionPaths third, List<SampledPath> flown, SampledPath without, PathComparison watched) {
     PathComparison agreed = watched.withLargerVerticalMinimum(2 * HEIGHT_ERROR_FT);
     List<SampledPath> theirs = new ArrayList<>(third.unadvised);
     AvoidingAction theirAction = advised.apply(third.id);
@@ -182,20 +181,25 @@ final class ThirdAircraftCheck {
   boolean requiresAbandoning(AvoidingAction action, double ageS) {
     SampledPath remaining = self.remainingPath(action, ageS);
     SampledPath abandoned = self.abandonedPath(action);
-    return thirdAircraft.stream()
-        .anyMatch(third ->
-            approaches(
-                third.unadvised,
-                List.of(remaining),
-                abandoned,
-                comparison(third, remaining),
-                1,
-                PairGeometry.TOLERANCE));
+    return thirdAircraft.stream().anyMatch(third -> approaches(third, remaining, abandoned, 1));
   }
 
-  private PathComparison comparison(ActionPaths third, SampledPath path) {
-    return scene.comparison(
-        self, third, path.heightFt()[HAZARD_LEGS] - self.state.heightFt(), /* isAlerted= */ false);
+  private List<PathComparison> comparisons(ActionPaths third, SampledPath path) {
+    return scene.comparisonsWithThird(
+        self, third, path.heightFt()[HAZARD_LEGS] - self.state.heightFt());
+  }
+
+  private boolean approaches(
+      ActionPaths third, SampledPath flown, SampledPath without, double keptDistance) {
+    return comparisons(third, flown).stream()
+        .anyMatch(each ->
+            approaches(
+                third.unadvised,
+                List.of(flown),
+                without,
+                each,
+                keptDistance,
+                PairGeometry.TOLERANCE));
   }
 
   /**

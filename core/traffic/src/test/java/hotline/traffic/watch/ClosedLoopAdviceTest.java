@@ -62,6 +62,17 @@ class ClosedLoopAdviceTest {
     assertLevelsAndResolutions(sample);
   }
 
+  /** Third aircraft that are 1,000 ft away then infringe the minima before any advice. */
+  @LongTest
+  @Test
+  void adviceKeepsTheClaimedRatesWithoutRvsm() {
+    EncounterSample sample =
+        EncounterSample.ofEveryClass(
+            Passes.WITHOUT_RVSM, UNKNOWN_GROUND, 60_000_001, 1_000_000, 500);
+    sample.print("Without RVSM");
+    assertClaimedRates(sample);
+  }
+
   /** Checks the rates of the safety case's claim 10, and prints the figures of the manual. */
   @LongTest
   @Test
@@ -69,6 +80,10 @@ class ClosedLoopAdviceTest {
     EncounterSample sample =
         EncounterSample.ofEveryClass(Passes.ORDINARY, ESTIMATED_GROUND, 500_001, 0, 12_000);
     sample.print("Published sample");
+    assertClaimedRates(sample);
+  }
+
+  private static void assertClaimedRates(EncounterSample sample) {
     assertThat(sample.count(NEAR_COLLISION))
         .isLessThanOrEqualTo(sample.count(COLLISION_COURSE) * 5 / 100);
     assertThat(sample.with(NEAR_COLLISION, ALERTED_IN_TIME))
