@@ -62,6 +62,8 @@ class ReadingPathsTest {
           entry(ItemKind.OWN_AIRCRAFT_ADVISORY, "todo.aircraft.advisory"),
           entry(ItemKind.OWN_AIRCRAFT_EMERGENCY, "todo.emergency"),
           entry(ItemKind.LATE_FLIGHT, "todo.late"),
+          entry(ItemKind.FOLLOWED_FLIGHT, "follow.warned"),
+          entry(ItemKind.STEP_NOT_RECORDED, "follow.failed"),
           entry(ItemKind.TAKE_OFF_DUE, "take-off.due"),
           entry(ItemKind.NOT_ACTIVATED, "take-off.inactive"),
           entry(ItemKind.OUT_OF_TIME_FLIGHT, "todo.out-of-time.early"),

@@ -8,7 +8,11 @@
 !{boolean over = NoticePage.isOver(page, notice);}
 @if(page.offers(Right.SPEAK))
   @if(notice.state() == NoticeStatus.ACCEPTED && !over && row.offersFlying(page.now()))
-    @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")
+    @if(NoticePage.asksWhenItLeft(page, notice.phase(), row.flight().start()))
+      @template.takeoff.when(page, notice.entity(), notice.version(), row.flight().start(), "btn quiet")
+    @else
+      @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")
+    @endif
   @endif
   @if(!row.flight().hasEnded())@template.notice.end(page, row.flight(), "btn quiet")@endif
   @if(over && NoticePage.canRepeat(page, row.flight()))<a class="btn quiet" href="/notices/${notice.entity()}/repeat">${page.text("flight.repeat")}</a>@endif

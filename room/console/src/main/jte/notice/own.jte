@@ -23,9 +23,11 @@
     @if(exact != null)<div class="stack tight offer" data-key="exact">@template.notice.exactOffer(page, notice.entity(), exact)</div>@endif
     @if(notice.broad() != null)<p class="note" data-key="broad">${page.text("broad.due.why")}</p>@endif
     <div class="row" data-key="state">
-      @if(NoticePage.mayBeOnGround(notice))@template.takeoff.ready(page, notice.entity(), "btn big")@endif
+      @if(!notice.phase().hasLeft())@template.takeoff.ready(page, notice.entity(), "btn big")@endif
       @if(notice.state() == NoticeStatus.ACCEPTED && notice.broad() != null)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("strip.activate", hotline.console.page.Format.isolateValue(flight.name())), "btn big")
+      @elseif(notice.state() == NoticeStatus.ACCEPTED && NoticePage.asksWhenItLeft(page, notice.phase(), flight.start()))
+        @template.takeoff.when(page, notice.entity(), notice.version(), flight.start(), "btn big")
       @elseif(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), inConflict ? "btn big" : "btn go big")
       @endif

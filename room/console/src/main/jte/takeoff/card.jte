@@ -18,7 +18,7 @@
   <p class="note">${page.text("take-off.note", answer.checked(), flight.planned())}</p>
   @template.takeoff.options(page, flight.entity(), answer)
   @if(answer.result() == TakeOffResult.NOT_KNOWN || answer.result() == TakeOffResult.NO_MOVE)@template.takeoff.ready(page, flight.entity(), "btn")@endif
-  @if(!canLeave || answer.options().isEmpty())@template.takeoff.flying(page, flight, page.text("take-off.as-it-is"), "btn quiet")@endif
+  @if(!canLeave || answer.options().isEmpty())@template.takeoff.flying(page, flight, page.text("take-off.as-it-is"), "btn quiet", true)@endif
 @elseif(flight.stage() == TakeOffStage.NOT_ACTIVATED)
   <p>${page.text("take-off.inactive.why")}</p>
   @template.part.refused(page, hotline.api.view.LineAction.ACTIVATE, page.permissionsFor(flight.entity()))
@@ -28,6 +28,9 @@
   <p>${page.text(flight.stage() == TakeOffStage.MISSED ? "take-off.missed.why" : "take-off.waiting.why", flight.planned())}</p>
   @template.takeoff.ready(page, flight.entity(), css = flight.stage() == TakeOffStage.DUE ? "btn go" : "btn")
   @template.takeoff.flying(page, flight, page.text("flight.report.activated"), "btn")
-  @if(flight.stage() == TakeOffStage.MISSED)@template.takeoff.cancel(page, flight.entity(), flight.name(), flight.version())@endif
+  @if(flight.stage() == TakeOffStage.MISSED)
+    @template.takeoff.delay(page, flight)
+    @template.takeoff.cancel(page, flight.entity(), flight.name(), flight.version())
+  @endif
 @endif
 <a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>

@@ -46,7 +46,7 @@
           @endif
         </span>
         <div class="actions">
-          @if(row.notice() != null && hotline.console.notice.NoticePage.mayBeOnGround(row.notice())
+          @if(row.notice() != null && !row.notice().phase().hasLeft()
               && (strip.state() == StripState.EXPECTED || (strip.state() == StripState.LANDED && strip.offer() == null)))
             @template.takeoff.ready(page, row.notice().entity(), "btn")
           @endif

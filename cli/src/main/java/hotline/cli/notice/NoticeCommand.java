@@ -316,8 +316,19 @@ public final class NoticeCommand extends TakeOffCommands {
       @Mixin NodeOptions node,
       @Mixin VersionOption version,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
-          String reference) {
-    return changeState(node, reference, NoticeStatus.ACTIVATED, version.expectedVersion);
+          String reference,
+      @Option(
+              names = "--took-off",
+              paramLabel = "TIME",
+              description =
+                  "When the aircraft left: a time, planned or unknown. Default: as its track shows, or else now.")
+          @Nullable String tookOff) {
+    return node.submit(line ->
+        new NoticeRequest.ChangeState(
+            findNotice(line, reference).entity(),
+            NoticeStatus.ACTIVATED,
+            version.expectedVersion,
+            tookOff));
   }
 
   @Command(

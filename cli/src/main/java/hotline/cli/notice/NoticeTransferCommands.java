@@ -7,6 +7,7 @@ import hotline.api.query.PrivateStateApi.PrivateState;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
 import hotline.api.request.RequestEnumParser;
+import hotline.api.request.TakeOffWords;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.cli.client.LineClient;
@@ -172,7 +173,10 @@ abstract class NoticeTransferCommands {
     if (changesState) {
       requests.add(
           new NoticeRequest.ChangeState(
-              notice.entity(), RequestEnumParser.parse(NoticeStatus.class, saved.state())));
+              notice.entity(),
+              RequestEnumParser.parse(NoticeStatus.class, saved.state()),
+              null,
+              TakeOffWords.PLANNED));
     }
     for (Reply reply : requests.stream().map(line::submit).toList()) {
       if (!reply.done()) {

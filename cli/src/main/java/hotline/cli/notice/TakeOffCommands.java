@@ -158,8 +158,7 @@ abstract class TakeOffCommands extends GuidanceCommands {
   @Command(
       name = "took-off",
       footer = "hotline notice took-off --data north N-GR7SJ 1206Z",
-      description =
-          "Shows, corrects or retracts the time at which a flight has taken off. Nothing is sent.")
+      description = "Shows, corrects or retracts the time at which a flight has taken off.")
   int tookOff(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NOTICE", description = "The notice's reference or id.")
@@ -167,7 +166,8 @@ abstract class TakeOffCommands extends GuidanceCommands {
       @Parameters(
               paramLabel = "TIME",
               arity = "0..1",
-              description = "The time of the take-off, or \"none\" to retract it.")
+              description =
+                  "The time of the take-off, planned, unknown, not-yet, or none to retract it.")
           @Nullable String time) {
     if (time != null) {
       return node.submit(line ->

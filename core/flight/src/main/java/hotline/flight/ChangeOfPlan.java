@@ -14,6 +14,7 @@ import hotline.planner.LevelChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +84,7 @@ public record ChangeOfPlan(
     List<ExactVolume> kept = missingFrom(next, Long.MIN_VALUE);
     List<ExactVolume> all =
         new ArrayList<>(kept.subList(Math.max(0, kept.size() - FLOWN_VOLUMES_MAX), kept.size()));
-    all.addAll(wayTo(next, null));
+    all.addAll(wayTo(next, null, /* isEntered= */ true));
     return all;
   }
 
@@ -93,7 +94,9 @@ public record ChangeOfPlan(
    * @param turnsFrom where the aircraft may be when it turns to a new leg, or null if it does not
    */
   public List<ExactVolume> additionsTo(FlownRoute next, @Nullable Circle turnsFrom) {
-    return Stream.concat(missingFrom(next, nowUs).stream(), wayTo(next, turnsFrom).stream())
+    return Stream.concat(
+            missingFrom(next, nowUs).stream(),
+            wayTo(next, turnsFrom, /* isEntered= */ false).stream())
         .toList();
   }
 
@@ -177,7 +180,7 @@ public record ChangeOfPlan(
         && large.times().endUs() >= small.times().endUs();
   }
 
-  private List<ExactVolume> wayTo(FlownRoute next, @Nullable Circle turnsFrom) {
+  private List<ExactVolume> wayTo(FlownRoute next, @Nullable Circle turnsFrom, boolean isEntered) {
     List<ExactVolume> present = during(earlier, fromUs, fromUs + REACTION_US);
     List<ExactVolume> ahead = during(next.volumes(), fromUs, Long.MAX_VALUE);
     Sighting seen = fromUs == nowUs ? sighting : null;
@@ -213,7 +216,10 @@ public record ChangeOfPlan(
         new Climb(
             heights,
             feetPerMinute,
-            hullOf(meanwhile.isEmpty() ? List.of(ahead.getFirst()) : meanwhile));
+            endOfLevelChange(ahead)
+                .filter(_ -> isEntered)
+                .orElseGet(
+                    () -> hullOf(meanwhile.isEmpty() ? List.of(ahead.getFirst()) : meanwhile)));
     List<ExactVolume> way = new ArrayList<>();
     for (ExactVolume each : during(ahead, fromUs, climb.arrivalUs())) {
       TimeInterval times = each.volume().times();
@@ -238,6 +244,25 @@ public record ChangeOfPlan(
       way.addAll(funnel(start, target, ahead, climb));
     }
     return way;
+  }
+
+  /**
+   * Returns the heights at which a plan levels off, if it begins in a climb or a descent. The
+   * aircraft may now be at one of the plan's heights, and still reach the later ones too late.
+   */
+  private static Optional<Heights> endOfLevelChange(List<ExactVolume> ahead) {
+    int last = 0;
+    while (last + 1 < ahead.size()
+        && narrows(heightsOf(ahead.get(last)), heightsOf(ahead.get(last + 1)))) {
+      last++;
+    }
+    return last == 0 ? Optional.empty() : Optional.of(heightsOf(ahead.get(last)));
+  }
+
+  private static boolean narrows(Heights one, Heights next) {
+    return one.datum() == next.datum()
+        && ((next.floor() > one.floor() && next.ceiling() >= one.ceiling())
+            || (next.ceiling() < one.ceiling() && next.floor() <= one.floor()));
   }
 
   private Heights presentHeights(List<ExactVolume> present, @Nullable Sighting seen) {

@@ -41,12 +41,12 @@ public record Departure(FlightAirspace airspace, long plannedUs, long nowUs) {
   }
 
   /**
-   * Returns the flight with a take-off now, or empty if that is more than an hour from its time. A
-   * flight keeps its time while at least half of its buffer remains for the take-off itself.
+   * Returns the flight with a take-off now, or empty if that is more than an hour early. A flight
+   * keeps its time while at least half of its buffer remains for the take-off itself.
    */
   public Optional<Option> now(SeparationTerms terms) {
     long delayUs = nowUs - plannedUs;
-    if (Math.abs(delayUs) > FlightDelay.DELAY_MAX_US) {
+    if (delayUs < -FlightDelay.DELAY_MAX_US) {
       return Optional.empty();
     }
     return at(

@@ -1,6 +1,7 @@
 package hotline.flight;
 
 import hotline.airspace.Position;
+import hotline.airspace.Volume;
 import hotline.flight.Itinerary.Progress;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.SeparationTerms;
@@ -18,6 +19,7 @@ public final class FlightDelay {
   /** An aircraft that is later or earlier than this is taken to be on another flight. */
   public static final long DELAY_MAX_US = 3_600_000_000L;
 
+  private static final long SECOND_US = 1_000_000;
   private static final long STEP_US = 60_000_000;
   private static final long APPLIED_STEP_US = 10_000_000;
 
@@ -116,6 +118,60 @@ public final class FlightDelay {
         : APPLIED_STEP_US * Math.round((double) delayUs / APPLIED_STEP_US);
   }
 
+  /**
+   * Returns the delays of an aircraft that is flying, and has left at an unknown time. It has left
+   * since the time that was planned at first, and so recently that it has not landed. Before that
+   * time, it may have left in the last quarter of an hour.
+   *
+   * @param latestUs the delay of a take-off at the time of the report
+   * @param shiftedUs by how much the flight has been shifted since it was first reported as flying
+   */
+  public static Timing ofUnknownTakeOff(FlownRoute route, long latestUs, long shiftedUs) {
+    long plannedUs = -Math.max(0, shiftedUs);
+    return latestUs < plannedUs
+        ? new Timing(latestUs - Timing.TAXI_MAX_US, 0)
+        : new Timing(
+            Math.max(plannedUs, latestUs - (route.arrivalUs() - route.startUs())), latestUs);
+  }
+
+  /** Returns a timing in whole seconds, or the declared one if the volumes already allow for it. */
+  public static Timing amendmentFor(FlownRoute route, Timing timing, SeparationTerms terms) {
+    long bufferUs = bufferUs(route, terms);
+    return timing.earliestUs() >= -bufferUs && timing.latestUs() <= bufferUs
+        ? Timing.DECLARED
+        : new Timing(
+            SECOND_US * Math.floorDiv(timing.earliestUs(), SECOND_US),
+            SECOND_US * Math.floorDiv(timing.latestUs(), SECOND_US));
+  }
+
+  /**
+   * Returns the timing that adds a delay to the times that a route already allows. The result is
+   * empty for a single block, whose margin could not be told from its duration afterwards.
+   */
+  public static Optional<Timing> keepingDeclaredTimes(
+      FlownRoute route, long delayUs, SeparationTerms terms) {
+    long excessUs = Math.abs(delayUs) - (bufferUs(route, terms) - terms.bufferTimeUs());
+    long addedUs = Long.signum(delayUs) * Math.max(STEP_US, excessUs);
+    return Optional.of(new Timing(Math.min(0, addedUs), Math.max(0, addedUs)))
+        .filter(_ ->
+            route.sortie() != null
+                || route.volumes().size() > 1
+                || route.volumes().getFirst().path() != null);
+  }
+
+  /** Returns volumes whose aircraft may be earlier or later by a further time. */
+  public static List<ExactVolume> widened(List<ExactVolume> volumes, long marginUs) {
+    return volumes.stream()
+        .map(each ->
+            new ExactVolume(
+                new Volume(
+                    each.volume().footprint(),
+                    each.volume().heights(),
+                    each.volume().times().widenedBy(marginUs)),
+                each.path()))
+        .toList();
+  }
+
   /** Returns some volumes at the time at which an aircraft with the given delay flies them. */
   public static List<ExactVolume> delayed(List<ExactVolume> volumes, long delayUs) {
     return delayUs == 0
@@ -125,11 +181,21 @@ public final class FlightDelay {
 
   private static long bufferUs(FlownRoute route, SeparationTerms terms) {
     Sortie sortie = route.sortie();
-    return sortie != null
-        ? sortie.assumptions().timeMarginUs()
-        : route.volumes().stream()
-            .mapToLong(each -> each.timeBufferUs(terms.bufferTimeUs()))
-            .min()
-            .orElse(DELAY_MAX_US);
+    if (sortie != null) {
+      return sortie.assumptions().timeMarginUs();
+    }
+    List<ExactVolume> volumes = route.volumes();
+    // The blocks of a route with a band of levels overlap by twice their buffer.
+    long ofBlocksUs =
+        volumes.size() > 1 && volumes.getFirst().path() == null
+            ? (volumes.getFirst().volume().times().endUs()
+                    - volumes.get(1).volume().times().startUs())
+                / 2
+            : 0;
+    return volumes.stream()
+        .filter(each -> (each.path() == null) == (volumes.getFirst().path() == null))
+        .mapToLong(each -> each.timeBufferUs(Math.max(terms.bufferTimeUs(), ofBlocksUs)))
+        .min()
+        .orElse(DELAY_MAX_US);
   }
 }

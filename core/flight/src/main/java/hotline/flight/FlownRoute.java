@@ -6,6 +6,7 @@ import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,6 +82,32 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int
           case Circle circle -> circle.centre();
           case Outline outline -> outline.vertices().getFirst();
         };
+  }
+
+  /** Returns where the route ends, or empty if it ends in the air or in an area. */
+  public Optional<Position> landingPlace() {
+    return sortie != null
+        ? Optional.of(sortie.legs().getLast()).filter(Sortie.Leg::isOnGround).map(Sortie.Leg::place)
+        : lastPath().map(path -> path.points().getLast().position());
+  }
+
+  /** Returns when the aircraft is to reach the end of the route, which must not be empty. */
+  public long arrivalUs() {
+    return sortie != null
+        ? sortie.legs().get(lastLegInAir()).endUs()
+        : lastPath().map(FlightPath::times).orElseGet(() -> GridBlocks.spanOf(volumes)).endUs();
+  }
+
+  private Optional<FlightPath> lastPath() {
+    return volumes.stream()
+        .flatMap(each -> Stream.ofNullable(each.path()))
+        .max(Comparator.comparingLong(path -> path.times().endUs()));
+  }
+
+  /** Returns the index of a sortie's last leg in the air, and 0 for any other route. */
+  public int lastLegInAir() {
+    List<Sortie.Leg> legs = sortie == null ? List.of() : sortie.legs();
+    return IntStream.range(0, legs.size()).filter(i -> !legs.get(i).isOnGround()).max().orElse(0);
   }
 
   /** Returns the route at another time, or empty if that is out of range. */

@@ -1,6 +1,7 @@
 package hotline.alarms;
 
 import hotline.api.alarm.TodoSection;
+import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TakeOffApi.TakeOff;
 import hotline.api.query.TodoItem;
@@ -8,8 +9,12 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Creates one item for each of this party's flights that is about to take off. */
+/**
+ * Creates one item for each of this party's flights that is about to take off, or whose track the
+ * node follows.
+ */
 final class TakeOffItems {
   /** The list opens its first cards, which must include the answer to the latest press. */
   private static final Comparator<TakeOff> LATEST_ANSWER_FIRST =
@@ -20,10 +25,27 @@ final class TakeOffItems {
   private TakeOffItems() {}
 
   static List<TodoItem> of(RuleContext context) {
-    return context.api().departures().takeOffs().stream()
-        .sorted(LATEST_ANSWER_FIRST)
-        .map(each -> toItem(each, context.now()))
+    return Stream.concat(
+            context.api().departures().takeOffs().stream()
+                .sorted(LATEST_ANSWER_FIRST)
+                .map(each -> toItem(each, context.now())),
+            context.api().flightAttention().followedFlights().stream().map(TakeOffItems::toItem))
         .toList();
+  }
+
+  private static TodoItem toItem(FlightAttentionApi.FollowedFlight flight) {
+    var name = new TitleNames.Identifier(flight.name());
+    if (!flight.recorded()) {
+      String key = "unfollowed:%s-%d".formatted(flight.entity(), flight.at().getEpochSecond());
+      return TodoItem.of(
+          ItemKind.STEP_NOT_RECORDED, key, flight, Sentence.of("follow.failed", name));
+    }
+    String key = "followed:%s-%d".formatted(flight.entity(), flight.warnings().size());
+    return flight.warnings().isEmpty()
+        ? TodoItem.of(ItemKind.FOLLOWED_FLIGHT, key, flight, Sentence.of("follow.title", name))
+            .withState(TodoItem.State.QUIET)
+            .inSection(TodoSection.LATER)
+        : TodoItem.of(ItemKind.FOLLOWED_FLIGHT, key, flight, Sentence.of("follow.warned", name));
   }
 
   private static TodoItem toItem(TakeOff flight, Instant now) {

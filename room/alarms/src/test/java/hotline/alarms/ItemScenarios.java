@@ -193,6 +193,19 @@ final class ItemScenarios {
                       ? TakeOffApi.TakeOffStage.DUE
                       : TakeOffApi.TakeOffStage.NOT_ACTIVATED));
       case TAKE_OFF_CHECK, TAKE_OFF_WAIT, MISSED_START -> ALWAYS_QUIET;
+      case FOLLOWED_FLIGHT ->
+          listing(
+              "followedFlights",
+              sample(
+                  FlightAttentionApi.FollowedFlight.class,
+                  "recorded",
+                  true,
+                  "warnings",
+                  List.of(Sentence.of("follow.arranged"))));
+      case STEP_NOT_RECORDED ->
+          listing(
+              "followedFlights",
+              sample(FlightAttentionApi.FollowedFlight.class, "recorded", false));
       case OWN_CONFLICT -> listing("ownConflicts", sample(PlanViews.OwnConflict.class));
       case UNDECLARED_FLIGHT ->
           listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class))

@@ -7,6 +7,7 @@ import hotline.api.query.ConnectorApi;
 import hotline.api.query.ConnectorApi.ConnectorState;
 import hotline.api.query.ConnectorApi.ConnectorStatus;
 import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.FlightAttentionApi.FollowedFlight;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
@@ -213,6 +214,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<OutOfTimeFlight> outOfTimeFlights() {
         return List.copyOf(outOfTimeFlights);
+      }
+
+      @Override
+      public List<FollowedFlight> followedFlights() {
+        return List.of();
       }
 
       @Override

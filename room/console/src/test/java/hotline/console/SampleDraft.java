@@ -5,6 +5,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.Crossing;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.text.Sentence;
@@ -115,6 +116,7 @@ final class SampleDraft {
         List.of(),
         List.of(),
         null,
-        null);
+        null,
+        FlightStage.ON_GROUND);
   }
 }

@@ -7,6 +7,7 @@ import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
 import hotline.api.view.Crossing;
 import hotline.api.view.DisclosureDirection;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineMode;
 import hotline.api.view.LineSort;
@@ -210,7 +211,8 @@ public final class Samples {
         List.of(),
         List.of(),
         null,
-        null);
+        null,
+        seconds < 0 && todayAt(end).isAfter(NOW) ? FlightStage.AIRBORNE : FlightStage.ON_GROUND);
   }
 
   public static Crossing lateRiverCrossing(String words) {
@@ -251,7 +253,8 @@ public final class Samples {
         one.release(),
         List.of(lateRiverCrossing("crosses the river: 10 min notice required, 4 min given (late)")),
         null,
-        null);
+        null,
+        one.phase());
   }
 
   static List<FlightViews.Notice> notices() {

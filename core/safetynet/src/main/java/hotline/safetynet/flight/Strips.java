@@ -101,7 +101,8 @@ public record Strips(
         false,
         track.leftOut(),
         track.repeated(),
-        track.assessment());
+        track.assessment(),
+        track.isMeasured());
   }
 
   /** Returns the tracks of the aircraft that still fly together after their flight has ended. */

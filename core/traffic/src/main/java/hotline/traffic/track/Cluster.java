@@ -247,7 +247,17 @@ final class Cluster {
                 isQnh,
                 emergency,
                 hasAdvisory,
-                slowIntervalUs));
+                slowIntervalUs),
+        isMeasured());
+  }
+
+  private boolean isMeasured() {
+    for (SourceTrack each : members) {
+      if (each.rank() == Rank.INDEPENDENT && each.isFresh(nowUs)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Returns a height of a late track, extrapolated to the present if the result is possible. */

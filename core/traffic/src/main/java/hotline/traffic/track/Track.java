@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param repeated the number of positions that merely repeated the previous one while the aircraft
  *     was moving
  * @param assessment what the comparison of the sources has shown
+ * @param isMeasured whether a radar or multilateration confirms the position, which then does not
+ *     rest on the aircraft's own broadcasts
  */
 public record Track(
     String id,
@@ -41,7 +43,51 @@ public record Track(
     boolean onGround,
     int leftOut,
     int repeated,
-    TrackAssessment assessment) {
+    TrackAssessment assessment,
+    boolean isMeasured) {
+
+  /** Creates a track whose position is not known to be measured. */
+  public Track(
+      String id,
+      @Nullable String callsign,
+      @Nullable String squawk,
+      String source,
+      State state,
+      long lastUs,
+      @Nullable Place place,
+      long placeUs,
+      @Nullable Integer pressureFt,
+      @Nullable Integer geometricFt,
+      @Nullable Integer clearedFt,
+      @Nullable Integer speedMilliknots,
+      @Nullable Integer trackMillidegrees,
+      @Nullable Integer climbFpm,
+      boolean onGround,
+      int leftOut,
+      int repeated,
+      TrackAssessment assessment) {
+    this(
+        id,
+        callsign,
+        squawk,
+        source,
+        state,
+        lastUs,
+        place,
+        placeUs,
+        pressureFt,
+        geometricFt,
+        clearedFt,
+        speedMilliknots,
+        trackMillidegrees,
+        climbFpm,
+        onGround,
+        leftOut,
+        repeated,
+        assessment,
+        /* isMeasured= */ false);
+  }
+
   /** Creates a trusted track. */
   public Track(
       String id,
@@ -164,6 +210,7 @@ public record Track(
         onGround,
         leftOut,
         repeated,
-        newAssessment);
+        newAssessment,
+        isMeasured);
   }
 }

@@ -213,7 +213,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     arrange(words("North crosses first, and South passes behind."));
     scene.playUntil(200);
 
-    scene.mustHaveSounded(10, 200, "^LATE_FLIGHT");
+    scene.mustHaveSounded(10, 200, "^FOLLOWED_FLIGHT");
   }
 
   @Test
@@ -225,7 +225,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     arrange(words("North crosses first, and South passes behind."));
     scene.playUntil(180);
 
-    scene.mustHaveSounded(30, 180, "^LATE_FLIGHT");
+    scene.mustHaveSounded(30, 180, "^FOLLOWED_FLIGHT");
   }
 
   @Test

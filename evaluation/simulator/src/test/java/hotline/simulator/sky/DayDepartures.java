@@ -32,7 +32,8 @@ final class DayDepartures {
     return flight.isLive()
         && !flight.hasLeft()
         && flight.entry.departure() != Departure.NEVER
-        && day.nowS() >= flight.plannedS + flight.lateS;
+        && day.nowS()
+            >= flight.plannedS + (day.conduct == FlownDay.Conduct.SPOOFED ? 0 : flight.lateS);
   }
 
   Optional<DayPress> depart(DayFlight flight) {
@@ -60,7 +61,7 @@ final class DayDepartures {
     return flight.entry.isBroad() ? leaveUnreported(flight) : leaveAsItIs(flight);
   }
 
-  private Optional<DayPress> leaveUnreported(DayFlight flight) {
+  Optional<DayPress> leaveUnreported(DayFlight flight) {
     flight.takeOff(day.nowS());
     day.note(day.nowS(), List.of(flight), "leaves, and the node is not told");
     return Optional.empty();

@@ -56,6 +56,12 @@ final class DayOfficer {
     Predicate<DayFlight> inConflict = each -> each.isLive() && day.oracle.isMarked(each);
     Predicate<DayFlight> exact = each -> !each.entry.isBroad();
     Predicate<DayFlight> offPlan = in(NONCONFORMING).or(in(CONTINGENT));
+    if (day.conduct != FlownDay.Conduct.BUSY) {
+      return List.of(
+          new FlightHabit(0, this::isToBeDeclared, moves::declare),
+          new FlightHabit(0, this::isToBeMarked, this::markMeeting),
+          new FlightHabit(0, departures::isDue, departures::leaveUnreported));
+    }
     var arrangements = new DayArrangements(day, party);
     return List.of(
         new FlightHabit(0, this::isToBeDeclared, moves::declare),
@@ -82,6 +88,9 @@ final class DayOfficer {
   }
 
   private List<LineHabit> lineHabits(DayMoves moves, DayCautions cautions) {
+    if (day.conduct != FlownDay.Conduct.BUSY) {
+      return List.of(event(3_000, day::restart));
+    }
     return List.of(
         new LineHabit(900, moves::applyPlan),
         event(3_000, day::restart),

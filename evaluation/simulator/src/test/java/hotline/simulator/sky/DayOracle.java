@@ -170,6 +170,7 @@ final class DayOracle {
     return !flight.hasLeft()
         || flight.isTakeOffReported
         || (flight.entry.isSeen()
+            && day.conduct != FlownDay.Conduct.SPOOFED
             && IntStream.range(track.takeOffS, nowS - TRACKING_S).anyMatch(track::isAirborneAt));
   }
 
@@ -183,7 +184,7 @@ final class DayOracle {
         && spans(block.outlineLatLngNanodegrees(), 1, place.lng());
   }
 
-  private static boolean spans(List<Long> latLng, int offset, double degrees) {
+  static boolean spans(List<Long> latLng, int offset, double degrees) {
     var range =
         IntStream.range(0, latLng.size() / 2)
             .mapToDouble(i -> latLng.get(2 * i + offset) / 1e9)

@@ -100,6 +100,7 @@ class DeclaredSortieScenesTest extends OwnAircraftScenes {
 
   @Test
   void stayingTooLongSoundsAndIsNotTakenForALateDeparture() {
+    scene.leaveStepsToOfficer();
     scene.north.launchesSortie(PATROL + RETURN, departing(240, 6_000, 3_000).at(420).turns(3));
     assertQuietUntil(600);
     scene.playUntil(800);

@@ -62,8 +62,19 @@ final class FlownDay implements AutoCloseable {
   /** A broken rule. Its text has the seed, the flights and their history. */
   record Violation(String rule, String problem, String text) {}
 
+  /** How the officers and the feeds behave. */
+  enum Conduct {
+    /** The officers press whatever their screens offer. */
+    BUSY,
+    /** The officers only declare their flights, and the feeds show the aircraft. */
+    HANDS_OFF,
+    /** As before, but the aircraft are punctual and unseen, and the feeds show forged ones. */
+    SPOOFED
+  }
+
   private record Event(int second, Collection<DayFlight> flights, String text) {}
 
+  final Conduct conduct;
   final RandomGenerator random;
   final List<DayFlight> flights = new ArrayList<>();
   final DayOracle oracle = new DayOracle(this);
@@ -80,9 +91,11 @@ final class FlownDay implements AutoCloseable {
   private final List<Event> history = new ArrayList<>();
   private final Set<DayFlight> changedInTheAir = new HashSet<>();
   private final Set<DayFlight> withProposedMove = new HashSet<>();
+  private final Map<DayFlight, Track> forgedTracks = new HashMap<>();
   private int nextReportS;
 
-  FlownDay(long seed) {
+  FlownDay(long seed, Conduct conduct) {
+    this.conduct = conduct;
     this.seed = seed;
     random = new SplittableRandom(seed);
     schedule = new DaySchedule(random);
@@ -102,6 +115,9 @@ final class FlownDay implements AutoCloseable {
     while (nowS() < DURATION_S) {
       advance(STEP_S);
       oracle.watch();
+      if (conduct != Conduct.BUSY) {
+        flights.forEach(new DayDeclarations(this)::judge);
+      }
       addFlightsAtShortNotice();
       work(officers.getFirst().nextPresses(), officers.getLast().nextPresses());
     }
@@ -277,15 +293,24 @@ final class FlownDay implements AutoCloseable {
     // A feed without any aircraft would count as failed.
     plots.add(plot(0xb00fff, "FAR", new Fix(0, 0, 35_000, 216, 0, 0).after(second)));
     for (DayFlight each : flights) {
-      if (each.party().equals(party)
-          && each.entry.isSeen()
-          && each.isUnderWayAt(second + 1)
-          && each.track().isAirborneAt(second)) {
-        plots.add(plot(0xb00001 + flights.indexOf(each), each.label(), fix(each.track(), second)));
+      Track shown = each.party().equals(party) ? shownTrackOf(each) : null;
+      if (shown != null && second + 1 < shown.endS() && shown.isAirborneAt(second)) {
+        plots.add(plot(0xb00001 + flights.indexOf(each), each.label(), fix(shown, second)));
       }
     }
     sky.session(party, "adsb")
         .onBytesReceived(FeedFormat.AIRCRAFT_JSON.encode(plots, instantOf(second), false));
+  }
+
+  /** A forged aircraft flies the declared route, four minutes early or six minutes late. */
+  private @Nullable Track shownTrackOf(DayFlight flight) {
+    if (conduct == Conduct.SPOOFED) {
+      int offsetS = flights.indexOf(flight) % 2 == 0 ? 360 : -240;
+      return flight.isDeclared()
+          ? forgedTracks.computeIfAbsent(flight, it -> it.trackFrom(it.plannedS + offsetS))
+          : null;
+    }
+    return flight.entry.isSeen() && flight.hasLeft() ? flight.track() : null;
   }
 
   private static Plot plot(int address, String callsign, Fix fix) {

@@ -38,11 +38,26 @@ import org.junit.jupiter.api.Test;
 class FlownDayTest {
   @Test
   void everyLossOfSeparationWasShownAndNoClearOptionCausesOne() {
+    assertThat(playAll(FlownDay.Conduct.BUSY, 2))
+        .containsKeys("loss: shown", "option: shown as clear", "press: Ready");
+  }
+
+  @Test
+  void trackedFlightsAreDeclaredAsTheyFlyWithoutAnyPress() {
+    assertThat(playAll(FlownDay.Conduct.HANDS_OFF, 2)).containsKey("inside an amended flight");
+  }
+
+  @Test
+  void forgedTracksTakeNoProtectionAway() {
+    assertThat(playAll(FlownDay.Conduct.SPOOFED, 1)).containsKey("inside an amended flight");
+  }
+
+  private static Map<String, Integer> playAll(FlownDay.Conduct conduct, int gateSeedCount) {
     Map<String, Integer> counts = new TreeMap<>();
     Map<String, Set<Long>> failingSeedsByRule = new TreeMap<>();
     List<String> reports = new ArrayList<>();
-    for (long seed : SkyOracleTest.seeds(2, 20).toArray()) {
-      FlownDay day = Simulator.withLoggingDisabled(() -> play(seed));
+    for (long seed : SkyOracleTest.seeds(gateSeedCount, 20).toArray()) {
+      FlownDay day = Simulator.withLoggingDisabled(() -> play(seed, conduct));
       day.counts.forEach((what, count) -> counts.merge(what, count, Integer::sum));
       for (Violation each : day.violations) {
         System.out.println(each.text());
@@ -57,11 +72,11 @@ class FlownDayTest {
             "the failing seeds; all failures are printed, and the first is %s",
             reports.stream().limit(1).toList())
         .isEmpty();
-    assertThat(counts).containsKeys("loss: shown", "option: shown as clear", "press: Ready");
+    return counts;
   }
 
-  private static FlownDay play(long seed) {
-    try (var day = new FlownDay(seed)) {
+  private static FlownDay play(long seed, FlownDay.Conduct conduct) {
+    try (var day = new FlownDay(seed, conduct)) {
       try {
         day.play();
       } catch (RuntimeException e) {

@@ -71,6 +71,7 @@ class FlownFlightScenesTest extends LateRouteScenes {
 
   @Test
   void offerNamesTheOwnFlightThatItMeetsAndAMoveThenPartsThem() {
+    scene.leaveStepsToOfficer();
     scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
     String late = declare(-360, 150, false);
     String met = crossing("MET", "FL150");
@@ -111,6 +112,7 @@ class FlownFlightScenesTest extends LateRouteScenes {
   /** The aircraft passes the crossing at 900 s. Its flight is declared to pass it at 1,500 s. */
   @Test
   void noMoveMakesAnEarlyFlightMeetAnotherAtItsDeclaredTime() {
+    scene.leaveStepsToOfficer();
     scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
     String early = declare(600, 102, false);
     String other = declare("OTHER", route("FL170", 1_200, place(-25, 75), place(25, 75)));
@@ -133,6 +135,7 @@ class FlownFlightScenesTest extends LateRouteScenes {
 
   @Test
   void flightReturnsToItsDeclaredTimeOnceAnEarlyAircraftHasFlownItsRoute() {
+    scene.leaveStepsToOfficer();
     scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(30).vanishes();
     var _ = declare(900, 5, false);
     var _ = declare("OTHER", route("FL150", 630, place(-25, 2), place(25, 2)));
@@ -162,11 +165,12 @@ class FlownFlightScenesTest extends LateRouteScenes {
   }
 
   @Test
-  void unseenFlightWithABandOfLevelsIsOfferedItsShift() {
+  void unseenFlightWithABandOfLevelsIsShiftedToItsTakeOff() {
     String flight = declare("CLIMB", route("FL050-FL200", 0, place(0, 0), place(0, 100)));
     scene.playUntil(70);
     activate(flight);
-    assertThat(lateFlights()).extracting(LateFlight::seconds).containsExactly(60L);
+    assertThat(scene.north.api().notices().enteredFlight(flight, 2).orElseThrow().start())
+        .isBetween(scene.zero().plusSeconds(70), scene.zero().plusSeconds(71));
   }
 
   @Test
@@ -245,6 +249,7 @@ class FlownFlightScenesTest extends LateRouteScenes {
   /** The aircraft is inside each volume for a moment before that volume ends. */
   @Test
   void exactFlightThatIsNotShiftedSoundsOnce() {
+    scene.leaveStepsToOfficer();
     cruising("HAWK1", 0);
     activate(declare(-150, 100, false));
     scene.playUntil(300);

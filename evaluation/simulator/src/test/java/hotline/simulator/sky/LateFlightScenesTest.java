@@ -8,11 +8,17 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Flies a route at another time than declared. */
 @GateTest
 class LateFlightScenesTest extends LateRouteScenes {
+  @BeforeEach
+  void offerInsteadOfFollowing() {
+    scene.leaveStepsToOfficer();
+  }
+
   @Test
   void lateAircraftIsOfferedItsFlightAtTheTimeItFlies() {
     cruising("HAWK1", 0);
@@ -66,10 +72,8 @@ class LateFlightScenesTest extends LateRouteScenes {
     assertThat(lateFlights()).isEmpty();
 
     scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.ACTIVATED));
-    assertThat(lateFlights())
-        .singleElement()
-        .matches(each -> each.seconds() == 120 && !each.seen());
-    accept(lateFlights().getFirst());
+    assertThat(own(flight).volumes().getFirst().start())
+        .isBetween(scene.zero().plusSeconds(85), scene.zero().plusSeconds(86));
     assertThat(lateFlights()).isEmpty();
   }
 

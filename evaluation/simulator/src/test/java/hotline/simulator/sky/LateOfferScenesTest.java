@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.request.NoticeRequest;
 import hotline.testkit.GateTest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests when the offer for a late flight appears, sounds and ends. */
 @GateTest
 class LateOfferScenesTest extends LateRouteScenes {
+  @BeforeEach
+  void offerInsteadOfFollowing() {
+    scene.leaveStepsToOfficer();
+  }
+
   /** The aircraft joins its route four minutes after the declared end of its flight. */
   @Test
   void flightThatBeginsAfterItsDeclaredEndIsOfferedItsShift() {

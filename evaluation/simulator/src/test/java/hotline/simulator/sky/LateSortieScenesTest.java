@@ -8,11 +8,17 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.testkit.GateTest;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Flies late sorties, and acts on what they are offered. */
 @GateTest
 class LateSortieScenesTest extends LateRouteScenes {
+  @BeforeEach
+  void offerInsteadOfFollowing() {
+    scene.leaveStepsToOfficer();
+  }
+
   @Test
   void lateFlightCanStillChangeLevelAfterItsShift() {
     String flight = declare(0, 40, false);

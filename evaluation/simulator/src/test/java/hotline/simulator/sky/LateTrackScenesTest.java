@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,6 +15,11 @@ import org.junit.jupiter.api.Test;
  */
 @GateTest
 class LateTrackScenesTest extends CrossingScenes {
+  @BeforeEach
+  void offerInsteadOfFollowing() {
+    scene.leaveStepsToOfficer();
+  }
+
   @Test
   void delayOutlastsALostTrackAndARestart() {
     departing().at(150).vanishes();
@@ -45,8 +52,11 @@ class LateTrackScenesTest extends CrossingScenes {
   @Test
   void lateReportOfAPunctualAircraftInventsNoDelay() {
     scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(130).turnsTo(90, 3);
-    leaves(declare(0, 150, false));
+    String hawk = declare(0, 150, false);
+    scene.playUntil(120);
+    activate(hawk);
     scene.playUntil(360);
+    assertThat(own(hawk).volumes().getFirst().start()).isBefore(scene.zero());
 
     assertThat(lateFlights()).isEmpty();
   }
@@ -70,7 +80,9 @@ class LateTrackScenesTest extends CrossingScenes {
   }
 
   private void leaves(String flight) {
+    // The node does not amend a flight that is first reported off its plan.
     scene.playUntil(120);
+    scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.NONCONFORMING));
     activate(flight);
   }
 

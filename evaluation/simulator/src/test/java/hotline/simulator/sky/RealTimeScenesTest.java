@@ -57,7 +57,8 @@ class RealTimeScenesTest extends CrossingScenes {
     scene.restartNorth();
     scene.playUntil(700);
 
-    assertThat(lateFlights()).hasSize(isChecked ? 1 : 0).allMatch(each -> each.seconds() >= 660);
+    assertThat(own(hawk).start().isAfter(at(500))).isEqualTo(isChecked);
+    assertThat(lateFlights()).isEmpty();
   }
 
   @Test
@@ -103,7 +104,7 @@ class RealTimeScenesTest extends CrossingScenes {
     assertThat(scene.north.api().flightChecks().checkFlight(crossing).free()).isFalse();
     TakeOffAnswer answer = ready(scene.north, declare(crossing));
     assertThat(answer.result()).isIn(TakeOffResult.WAIT, TakeOffResult.OTHER_LEVEL);
-    assertThat(answer.reasons().toString()).contains("South", "outside its declared time");
+    assertThat(answer.reasons().toString()).contains("South", "is in the way at");
   }
 
   @Test
@@ -126,7 +127,8 @@ class RealTimeScenesTest extends CrossingScenes {
     activate(hawk);
 
     scene.north.submits(new NoticeRequest.CorrectTakeOff(hawk, at(130).toString()));
-    assertThat(lateFlights()).extracting(LateFlight::seconds).containsExactly(120L);
+    assertThat(scene.north.api().notices().enteredFlight(hawk, 3).orElseThrow().start())
+        .isEqualTo(at(130));
     assertThat(isAccepted(new NoticeRequest.CorrectTakeOff(hawk, at(900).toString()))).isFalse();
     assertThat(isAccepted(new NoticeRequest.CorrectTakeOff(hawk, "soon"))).isFalse();
     scene.north.submits(new NoticeRequest.CorrectTakeOff(hawk, null));

@@ -142,6 +142,11 @@ final class Scene implements AutoCloseable {
             Duration.ofMinutes(30).toNanos() / 1_000));
   }
 
+  /** Keeps North's node from following its tracks. Call this before any officer acts. */
+  void leaveStepsToOfficer() {
+    set("conformance", Map.of("follow", false));
+  }
+
   /** Returns the nodes, which start when they are first needed. */
   SimulatedSky sky() {
     if (sky == null) {

@@ -3,6 +3,7 @@ package hotline.connectors.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Datum;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessagingViews;
@@ -49,7 +50,8 @@ class MapFeaturesTest {
         List.of(),
         List.of(),
         null,
-        null);
+        null,
+        FlightStage.ON_GROUND);
   }
 
   @ParameterizedTest

@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Stores the changes that officers have made to flights in the air, until the pilot has been told
- * and the change is recorded.
+ * Stores the changes that officers have made to flights in the air, and what their pilots have been
+ * told of them.
  *
  * <p>This class is thread-safe. Reading never waits for the disk.
  */
@@ -26,7 +29,7 @@ public final class FlightChangeStore {
   static final String CREATE_TABLE_SQL =
       "CREATE TABLE IF NOT EXISTS flight_change (entity BLOB NOT NULL PRIMARY KEY, changes TEXT NOT NULL) STRICT";
 
-  private static final int UNTOLD_MAX = 20;
+  private static final int LISTED_MAX = 20;
 
   /**
    * What a pilot has to be told about one change.
@@ -75,6 +78,11 @@ public final class FlightChangeStore {
       return new Instruction(change, atUs, level, 0, place, untilUs, isOnGround, resumes, stay);
     }
 
+    /** Returns whether the pilot has yet to carry out a part of this instruction, or may have. */
+    boolean isPending(long nowUs) {
+      return atUs > nowUs || untilUs > nowUs || resumes != null;
+    }
+
     /** Returns the part of this instruction that still holds after a later one. */
     Optional<Instruction> remainderAfter(Instruction later, long nowUs) {
       long laterUs = Math.max(nowUs, later.atUs);
@@ -120,21 +128,97 @@ public final class FlightChangeStore {
    * @param version the version of the notice that declares the latest change
    * @param madeUs when the latest change was made
    * @param untold the instructions that the pilot has yet to be given, oldest first
+   * @param told the instructions that the pilot has been given, and may have yet to carry out
+   * @param cancelled those that have been replaced, which the pilot has yet to learn
    */
-  public record Changes(long count, long version, long madeUs, List<Instruction> untold) {
-    public static final Changes NONE = new Changes(0, 0, 0, List.of());
+  public record Changes(
+      long count,
+      long version,
+      long madeUs,
+      List<Instruction> untold,
+      List<Instruction> told,
+      List<Instruction> cancelled) {
+    public static final Changes NONE = new Changes(0, 0, 0, List.of(), List.of(), List.of());
+
+    /** Creates the changes. Release 0.10.0 stored neither of the last two lists. */
+    public Changes(
+        long count,
+        long version,
+        long madeUs,
+        List<Instruction> untold,
+        @Nullable List<Instruction> told,
+        @Nullable List<Instruction> cancelled) {
+      this.count = count;
+      this.version = version;
+      this.madeUs = madeUs;
+      this.untold = latest(untold);
+      this.told = told == null ? List.of() : latest(told);
+      this.cancelled = cancelled == null ? List.of() : latest(cancelled);
+    }
+
+    private static List<Instruction> latest(List<Instruction> all) {
+      return List.copyOf(all.subList(Math.max(0, all.size() - LISTED_MAX), all.size()));
+    }
+
+    /** Returns whether the pilot has to be told anything. */
+    public boolean hasPhrase() {
+      return !untold.isEmpty() || !cancelled.isEmpty();
+    }
+
+    /** Returns whether an instruction names a time that has not come. */
+    public boolean hasInstructionAfter(long nowUs) {
+      return Stream.concat(untold.stream(), told.stream())
+          .anyMatch(each -> each.atUs > nowUs || each.untilUs > nowUs);
+    }
+
+    /** Returns whether the pilot may expect to fly another level than the present one. */
+    public boolean hasPendingLevel(long nowUs) {
+      return told.stream().anyMatch(each -> !each.level.isEmpty() && each.isPending(nowUs));
+    }
+
+    /** Returns these changes once the pilot has been given their phrase. */
+    public Changes afterTelling(long nowUs) {
+      List<Instruction> pending =
+          Stream.concat(told.stream(), untold.stream())
+              .filter(each -> each.isPending(nowUs))
+              .toList();
+      return new Changes(count, version, madeUs, List.of(), pending, List.of());
+    }
 
     /**
      * Returns these changes with a further one, which has no instruction if it only declares. It
-     * replaces whatever the untold instructions say about the same level, stay or destination.
+     * replaces whatever earlier instructions say about the same level, stay or destination.
      */
     public Changes followedBy(@Nullable Instruction next, long nextVersion, long nowUs) {
-      List<Instruction> all = next == null ? untold : untoldAfter(next, nowUs);
-      return new Changes(
-          count + (next == null ? 0 : 1),
-          nextVersion,
-          nowUs,
-          all.subList(Math.max(0, all.size() - UNTOLD_MAX), all.size()));
+      if (next == null) {
+        return new Changes(count, nextVersion, nowUs, untold, told, cancelled);
+      }
+      Changes revised = withToldRevised(each -> each.remainderAfter(next, nowUs), nowUs);
+      List<Instruction> all =
+          new ArrayList<>(revised.untold.subList(untold.size(), revised.untold.size()));
+      all.addAll(untoldAfter(next, nowUs));
+      return new Changes(count + 1, nextVersion, nowUs, all, revised.told, revised.cancelled);
+    }
+
+    /**
+     * Cancels each told instruction for a later time that does not remain as it is. What does
+     * remain of it has to be told again.
+     */
+    public Changes withToldRevised(
+        Function<Instruction, Optional<Instruction>> remainder, long nowUs) {
+      List<Instruction> kept = new ArrayList<>();
+      List<Instruction> nextUntold = new ArrayList<>(untold);
+      List<Instruction> nextCancelled = new ArrayList<>(cancelled);
+      for (Instruction each : told) {
+        Optional<Instruction> rest = remainder.apply(each);
+        if (rest.equals(Optional.of(each))) {
+          kept.add(each);
+        } else if (each.atUs > nowUs) {
+          nextCancelled.add(each);
+          rest.ifPresent(nextUntold::add);
+        }
+      }
+      return new Changes(count, version, madeUs, nextUntold, kept, nextCancelled);
     }
 
     private List<Instruction> untoldAfter(Instruction next, long nowUs) {
@@ -161,7 +245,8 @@ public final class FlightChangeStore {
             it -> Map.entry(it.getBytes(1), it.getString(2)))) {
       try {
         changesByFlight.put(
-            new EntityId(row.getKey()), ExportedValues.read(row.getValue(), Changes.class));
+            new EntityId(row.getKey()),
+            JsonMapper.shared().readValue(row.getValue(), Changes.class));
       } catch (RuntimeException e) {
         LoggerFactory.getLogger(FlightChangeStore.class)
             .warn("a change in flight in private.db is damaged", e);
@@ -204,6 +289,6 @@ public final class FlightChangeStore {
   /** Returns whether a flight has a change that its pilot or the record has yet to receive. */
   boolean isOpen(NoticeRef flight) {
     Changes changes = of(flight.entity());
-    return !changes.untold.isEmpty() || changes.version > flight.version();
+    return changes.hasPhrase() || changes.version > flight.version();
   }
 }

@@ -96,21 +96,21 @@ public enum FlightData {
       Transfer.leftBehind((store, flight) ->
           !store.moveRestrictions().totalDisplacement(flight).equals(Displacement.NONE))),
 
-  /** The wait or the take-off that an officer has accepted after a take-off check. */
+  /** The facts of the flight's life. This kind carries an accepted wait or take-off. */
   TAKE_OFF(
-      List.of(TakeOffStore.CREATE_TABLE_SQL),
-      Lifetime.whileInUse((store, isInUse) -> store.takeOffs().retain(isInUse)),
+      List.of(FlightLifeStore.CREATE_TABLE_SQL),
+      Lifetime.whileInUse((store, isInUse) -> store.lives().retain(isInUse)),
       Transfer.copied(
-          (store, flight) -> store.takeOffs().export(flight),
-          (store, flight, value) -> store.takeOffs().restore(flight, value))),
+          (store, flight) -> store.lives().exportOption(flight),
+          (store, flight, value) -> store.lives().restoreOption(flight, value))),
 
-  /** When the flight has taken off. */
+  /** When the flight has taken off, which is stored with {@link #TAKE_OFF}. */
   TAKE_OFF_TIME(
-      List.of(TakeOffTimeStore.CREATE_TABLE_SQL),
-      Lifetime.whileInUse((store, isInUse) -> store.takeOffTimes().retain(isInUse)),
+      List.of(),
+      Lifetime.PERMANENT,
       Transfer.copied(
-          (store, flight) -> store.takeOffTimes().export(flight.entity()),
-          (store, flight, value) -> store.takeOffTimes().restore(flight.entity(), value))),
+          (store, flight) -> store.lives().exportTime(flight.entity()),
+          (store, flight, value) -> store.lives().restoreTime(flight.entity(), value))),
 
   /**
    * The changes in flight that the pilot or the record has yet to receive. The legs hold the rest.

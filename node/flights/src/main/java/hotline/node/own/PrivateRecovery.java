@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,8 +76,6 @@ public final class PrivateRecovery {
             .formatted(Micros.fromInstant(now), damagedTables.contains("disclosure")));
     // These rows say that another party has no further volumes, so it is asked again instead.
     statements.add("DELETE FROM answered");
-    // These rows say that an aircraft is on the ground, which it may have left since.
-    statements.add("DELETE FROM take_off_time WHERE retracted");
     if (damagedTables.contains("given")) {
       // An empty index is built again from the log.
       statements.add("DELETE FROM given");
@@ -88,9 +87,14 @@ public final class PrivateRecovery {
     return database;
   }
 
-  /** Returns whether a flight was due before a recovery, which may have lost its take-off. */
-  public boolean mayHaveLostTakeOff(Notice flight) {
-    return flight.startUs() <= latestRecoveryUs;
+  /**
+   * Returns the time of a recovery before which a flight was due, and which may have lost its
+   * take-off.
+   */
+  public OptionalLong recoveryAfterStartUs(Notice flight) {
+    return flight.startUs() <= latestRecoveryUs
+        ? OptionalLong.of(latestRecoveryUs)
+        : OptionalLong.empty();
   }
 
   /** Returns until when the log of disclosures may lack exchanges, if it has ever been damaged. */

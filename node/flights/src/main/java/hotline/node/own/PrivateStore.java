@@ -50,9 +50,9 @@ public final class PrivateStore implements Closeable {
   private final EnteredFlightStore enteredFlights;
   private final HandoverNoteStore handoverNotes;
   private final PilotInstructionStore pilotInstructions;
-  private final TakeOffStore takeOffs;
+  private final FlightLifeStore lives;
   private final FlightChangeStore flightChanges;
-  private final TakeOffTimeStore takeOffTimes;
+
   private final IntendedMeetingStore intendedMeetings;
   private final CopiedFlightStore copiedFlights;
   private final AtomicLong localShiftCount = new AtomicLong();
@@ -69,9 +69,9 @@ public final class PrivateStore implements Closeable {
     enteredFlights = new EnteredFlightStore(database);
     handoverNotes = new HandoverNoteStore(database);
     pilotInstructions = new PilotInstructionStore(database);
-    takeOffs = new TakeOffStore(database);
+    lives = new FlightLifeStore(database);
     flightChanges = new FlightChangeStore(database);
-    takeOffTimes = new TakeOffTimeStore(database);
+
     intendedMeetings = new IntendedMeetingStore(database);
     copiedFlights = new CopiedFlightStore(database, this);
     labelsByNotice =
@@ -146,12 +146,8 @@ public final class PrivateStore implements Closeable {
     return pilotInstructions;
   }
 
-  public TakeOffStore takeOffs() {
-    return takeOffs;
-  }
-
-  public TakeOffTimeStore takeOffTimes() {
-    return takeOffTimes;
+  public FlightLifeStore lives() {
+    return lives;
   }
 
   public FlightChangeStore flightChanges() {

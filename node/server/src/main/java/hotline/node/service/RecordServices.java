@@ -69,7 +69,8 @@ final class RecordServices {
       Supplier<TrafficPicture> traffic,
       DangerRegister dangers) {
     flightHistory = new FlightHistory(context.record());
-    notices = new NoticeService(context, detailExchange, store, conflictTracker, flightHistory);
+    notices =
+        new NoticeService(context, detailExchange, store, conflictTracker, flightHistory, traffic);
     permissions = new PermissionService(context);
     ReferenceResolver referenceResolver = new ReferenceResolver(context, notices);
     SealedFiles sealedFiles = new SealedFiles(context.config().data());
@@ -99,7 +100,9 @@ final class RecordServices {
             sealedFiles);
     messageViews =
         new MessageViews(context, urgentMessages, flight -> notices.ownAirspace(flight).declared());
-    conflicts = new ConflictViews(context, store, conflictTracker, messageViews, traffic, dangers);
+    conflicts =
+        new ConflictViews(
+            context, store, conflictTracker, messageViews, notices.lives(), traffic, dangers);
     disclosures = new DisclosureService(store, notices, context.clock());
     statuses = new StatusService(context);
     terms = new TermsService(context, context.record(), context.follower());

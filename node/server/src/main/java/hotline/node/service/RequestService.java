@@ -33,6 +33,7 @@ import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
 import hotline.api.view.EntryVerdict;
+import hotline.api.view.NoticeStatus;
 import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
 import hotline.node.clock.SettledClock;
@@ -68,6 +69,7 @@ import hotline.node.service.notice.ArrangementService;
 import hotline.node.service.notice.AsFlownAmendments;
 import hotline.node.service.notice.BulkDeclaration;
 import hotline.node.service.notice.FlightAttentionService;
+import hotline.node.service.notice.FlightFollower;
 import hotline.node.service.notice.FlownFlights;
 import hotline.node.service.notice.KeyedDeclarations;
 import hotline.node.service.notice.LateFlights;
@@ -78,9 +80,11 @@ import hotline.node.service.notice.OwnMeetings;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.PrivateStateService;
 import hotline.node.service.notice.TakeOffList;
+import hotline.node.service.notice.TakeOffReports;
 import hotline.node.service.notice.TrafficCollector;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.plan.ChangeService;
+import hotline.node.service.plan.ClearanceService;
 import hotline.node.service.plan.OutlookService;
 import hotline.node.service.plan.PlanService;
 import hotline.node.service.plan.TakeOffService;
@@ -146,7 +150,9 @@ public final class RequestService implements Closeable {
   final FlightCheckService flightChecks;
   final TakeOffList takeOffList;
   private final TakeOffService takeOffs;
-  private final ChangeService changes;
+  private final ClearanceService clearances;
+  private final FlightFollower follower;
+  private final TakeOffReports takeOffReports;
   final GuidanceService guidance;
   final TermsSheetService termsSheets;
   final HealthService health;
@@ -295,10 +301,10 @@ public final class RequestService implements Closeable {
             keys,
             services.watches);
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
-    outlooks = new OutlookService(planner, services.notices, planning);
+    takeOffList = new TakeOffList(context, context.changes(), store, services.notices);
+outlooks = new OutlookService(planner, services.notices, planning, takeOffList);
     flightChecks = new FlightCheckService(context, planning, planner.advisor(), guidance);
-    takeOffList =
-        new TakeOffList(context, context.changes(), store, services.notices, traffic::picture);
+    
     takeOffs =
         new TakeOffService(
             planner.advisor(),
@@ -307,7 +313,7 @@ public final class RequestService implements Closeable {
             services.permissions,
             lineSummary,
             takeOffList);
-    changes =
+    var changes =
         new ChangeService(
             planner.advisor(),
             takeOffs,
@@ -315,6 +321,17 @@ public final class RequestService implements Closeable {
             planning,
             takeOffList,
             () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
+    clearances = new ClearanceService(services.notices, planning, takeOffList, takeOffs, changes);
+    follower =
+        new FlightFollower(
+            context,
+            store,
+            services.notices,
+            flown,
+            asFlown,
+            collector.arranged(),
+            traffic::picture);
+    takeOffReports = new TakeOffReports(context, services.notices, flown, follower, takeOffList);
     termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
     flightAttention =
@@ -323,8 +340,9 @@ public final class RequestService implements Closeable {
             store,
             undeclaredFlights,
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
-            new LateFlights(context, store, services.notices, collector, dangers),
-            ownMeetings);
+            new LateFlights(context, store, services.notices, collector, dangers, follower),
+            ownMeetings,
+            follower);
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
@@ -382,6 +400,7 @@ public final class RequestService implements Closeable {
    * called again whenever the feeds change.
    */
   public void startForFeeds() {
+    follower.start(!watch.live.feeds().isEmpty());
     trafficRecorder.start(watch.traffic, watch.alerts);
     if (!watch.live.feeds().isEmpty() && !isAlertLoopStarted.getAndSet(true)) {
       alertLoop.start();
@@ -479,13 +498,16 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Shift shift -> planner.shift(shift);
       case NoticeRequest.MakeExact exact -> asFlown.makeExact(exact);
       case NoticeRequest.Retime late -> asFlown.retime(late);
-      case NoticeRequest.Ready ready -> changes.check(ready);
-      case NoticeRequest.ChangeInFlight change -> changes.check(change);
-      case NoticeRequest.AcceptTakeOff option -> changes.accept(option);
-      case NoticeRequest.CorrectTakeOff time -> takeOffs.correct(time);
+      case NoticeRequest.Ready ready -> clearances.check(ready);
+      case NoticeRequest.ChangeInFlight change -> clearances.check(change);
+      case NoticeRequest.AcceptTakeOff option -> clearances.accept(option);
+      case NoticeRequest.CorrectTakeOff time -> takeOffReports.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);
       case NoticeRequest.RestorePrivateState state -> privateStates.restore(state);
-      case NoticeRequest.ChangeState change -> areaRenewals.changeState(change);
+      case NoticeRequest.ChangeState change ->
+          change.state() == NoticeStatus.ENDED
+              ? areaRenewals.changeState(change)
+              : takeOffReports.changeState(change);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
@@ -536,6 +558,7 @@ public final class RequestService implements Closeable {
   public void close() {
     alertLoop.close();
     localShifts.close();
+    follower.close();
     planner.close();
     takeOffs.close();
     postMonitor.close();

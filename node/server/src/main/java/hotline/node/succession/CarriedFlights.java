@@ -6,6 +6,7 @@ import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.NoticeRequest.PrivateItem;
 import hotline.api.request.Request;
+import hotline.api.request.TakeOffWords;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
@@ -165,7 +166,9 @@ final class CarriedFlights {
           refusalsByEntity.put(flight.entity(), refusal.sentence());
         } else if (notice.state() == NoticeStatus.ACCEPTED && flight.state() != notice.state()) {
           submitted.add(flight);
-          requests.add(new NoticeRequest.ChangeState(notice.entity(), flight.state()));
+          requests.add(
+              new NoticeRequest.ChangeState(
+                  notice.entity(), flight.state(), null, TakeOffWords.PLANNED));
         } else {
           done.add(flight.code());
         }

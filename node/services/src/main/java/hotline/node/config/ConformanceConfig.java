@@ -16,9 +16,15 @@ import java.util.List;
  *     declared, and the seconds back inside before ACTIVATED is proposed
  * @param contingentS the seconds (1 to 3,600) outside the notice before CONTINGENT is proposed
  * @param ours the standing list: the names of the aircraft that are this party's without a flight
+ * @param follows whether the node activates, amends and ends an exact flight from its track
  */
 public record ConformanceConfig(
-    ReportingMode raise, Tolerance tolerance, int afterS, int contingentS, List<String> ours) {
+    ReportingMode raise,
+    Tolerance tolerance,
+    int afterS,
+    int contingentS,
+    List<String> ours,
+    boolean follows) {
 
   /**
    * The default conformance settings. If an aircraft deviates from its notice by more than 0.2 NM,
@@ -50,12 +56,12 @@ public record ConformanceConfig(
 
   /** Creates the settings of a party without a standing list. */
   public ConformanceConfig(ReportingMode raise, Tolerance tolerance, int afterS, int contingentS) {
-    this(raise, tolerance, afterS, contingentS, List.of());
+    this(raise, tolerance, afterS, contingentS, List.of(), true);
   }
 
   /** Returns these settings with another standing list. */
   public ConformanceConfig withOurs(List<String> names) {
-    return new ConformanceConfig(raise, tolerance, afterS, contingentS, names);
+    return new ConformanceConfig(raise, tolerance, afterS, contingentS, names, follows);
   }
 
   public ConformanceConfig {

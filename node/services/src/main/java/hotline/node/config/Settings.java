@@ -211,14 +211,20 @@ record Settings(
       @Setting(
               help = "The time outside a notice before CONTINGENT is proposed.",
               defaultValue = "'60s'")
-          String contingent) {
+          String contingent,
+      @Setting(
+              help = "Whether the node activates, amends and ends an exact flight from its track.",
+              defaultValue = "true")
+          Boolean follow) {
     ConformanceConfig toConformanceConfig() {
       return new ConformanceConfig(
           SettingValues.parseEnum(
               "conformance: raise", raise, ConformanceConfig.ReportingMode.values()),
           SettingValues.parseTolerance("conformance: tolerance", tolerance),
           SettingValues.parseWholeNumber("conformance: after", after, "s"),
-          SettingValues.parseWholeNumber("conformance: contingent", contingent, "s"));
+          SettingValues.parseWholeNumber("conformance: contingent", contingent, "s"),
+          List.of(),
+          follow);
     }
   }
 

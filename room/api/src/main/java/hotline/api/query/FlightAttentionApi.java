@@ -32,6 +32,28 @@ public interface FlightAttentionApi {
       summary = "This party's flights that are flown at another time than declared")
   List<LateFlight> lateFlights();
 
+  /** Returns the flights for which the node has recently signed a step, or has failed to. */
+  @Query(
+      value = "/followed-flights",
+      summary = "What the node has declared for this party's flights by itself")
+  List<FollowedFlight> followedFlights();
+
+  /**
+   * A flight that the node has activated, amended or ended without a press, or has failed to.
+   *
+   * @param name the flight's label, or else its reference
+   * @param at when the latest step was recorded, or became due
+   * @param steps the recorded steps, or what is missing and why
+   * @param warnings the keep-outs and the arrangements that the recorded steps affect
+   */
+  record FollowedFlight(
+      String entity,
+      String name,
+      Instant at,
+      List<Sentence> steps,
+      List<Sentence> warnings,
+      boolean recorded) {}
+
   /** Returns the conflicts between this party's own flights, the earliest first. */
   @Query(
       value = "/own-meetings",

@@ -208,6 +208,27 @@ public enum ItemKind {
       UNACCEPTED,
       CAUSE_GONE),
 
+  /**
+   * The steps that the node has recorded for a flight. It sounds only for a keep-out or an
+   * arrangement.
+   */
+  FOLLOWED_FLIGHT(
+      FlightAttentionApi.FollowedFlight.class,
+      PagingTopic.OTHER,
+      DUE,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
+
+  /** This party's flight whose take-off, real time or landing the node could not declare. */
+  STEP_NOT_RECORDED(
+      FlightAttentionApi.FollowedFlight.class,
+      PagingTopic.OTHER,
+      DUE,
+      MAJOR,
+      UNACCEPTED,
+      CAUSE_GONE),
+
   /** Two of this party's flights that will meet, of which at least one is flying. */
   OWN_MEETING(
       FlightAttentionApi.OwnMeeting.class, PagingTopic.OTHER, DUE, MINOR, QUIET, CAUSE_GONE),

@@ -25,7 +25,7 @@ public interface TakeOffApi {
   @Query(value = "/notices/{id}/take-off-time", summary = "When a flight has taken off")
   Optional<TakenOff> takenOff(String id);
 
-  /** The take-off of a flight, which no other party knows. */
+  /** The take-off of a flight. */
   record TakenOff(Instant at) {}
 
   /** Why a flight is listed. */

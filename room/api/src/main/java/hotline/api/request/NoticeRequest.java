@@ -356,14 +356,14 @@ public sealed interface NoticeRequest extends Request {
 
   /**
    * Corrects or retracts the time at which a flight has taken off, from which the node computes the
-   * delay of an aircraft that no feed shows. Nothing is sent to other parties.
+   * delay of an aircraft that no feed shows. An exact flight is amended to that time.
    *
-   * @param at the time as a user enters it, or null if the flight has not left or the time is not
-   *     known
+   * @param at the time as a user enters it, or one of the {@link TakeOffWords}. With null, the
+   *     aircraft may or may not have left.
    */
   @Operation(
       path = "/notices/{entity}/take-off-time",
-      summary = "Correct or retract the time of a take-off; nothing is sent",
+      summary = "Correct or retract the time of a take-off",
       right = Right.SPEAK)
   record CorrectTakeOff(String entity, @Nullable String at) implements NoticeRequest {}
 
@@ -374,13 +374,24 @@ public sealed interface NoticeRequest extends Request {
    * @param version the expected version of the notice, or null for the newest. The request is
    *     refused if the notice has been amended since, unless it reports that the flight has left
    *     its volumes.
+   * @param tookOff when an exact flight that is first reported as flying has left: a time, or one
+   *     of the {@link TakeOffWords}. With null, the time follows from its track, or else is now.
    */
   @Operation(
       path = "/notices/{entity}/state",
       summary = "Change the state of a notice to ACTIVATED, NONCONFORMING, CONTINGENT or ENDED",
       right = Right.SPEAK)
-  record ChangeState(String entity, NoticeStatus state, @Nullable Integer version)
+  record ChangeState(
+      String entity,
+      NoticeStatus state,
+      @Nullable Integer version,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String tookOff)
       implements NoticeRequest {
+    /** Creates a request that does not say when the aircraft has left. */
+    public ChangeState(String entity, NoticeStatus state, @Nullable Integer version) {
+      this(entity, state, version, null);
+    }
+
     /** Creates a request that changes the state of the notice, whichever version is the newest. */
     public ChangeState(String entity, NoticeStatus state) {
       this(entity, state, null);

@@ -138,7 +138,8 @@ public final class FlightViews {
       List<String> release,
       List<Crossing> crossings,
       ConformanceViews.@Nullable Seen seen,
-      @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadFlight broad) {
+      @JsonInclude(JsonInclude.Include.NON_NULL) BroadViews.@Nullable BroadFlight broad,
+      FlightStage phase) {
     /**
      * Returns the known volumes in which the aircraft flies, which for a broad flight are private.
      */

@@ -108,8 +108,7 @@ public record FlightBoard(PageContext page, Group own, Group others) {
 
     /** Returns whether the flight has been reported as flying, or is known to have taken off. */
     public boolean hasLeft() {
-      var broad = notice().broad();
-      return !NoticePage.mayBeOnGround(notice()) || (broad != null && broad.tookOff() != null);
+      return notice().phase().hasLeft();
     }
 
     /** Returns what is unusual about the flight in a few words, or the empty string. */

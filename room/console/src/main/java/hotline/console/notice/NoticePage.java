@@ -5,8 +5,8 @@ import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
-import hotline.api.view.BroadViews;
 import hotline.api.view.ConflictState;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineAction;
 import hotline.api.view.MessagingViews;
@@ -14,12 +14,15 @@ import hotline.api.view.NoticeStatus;
 import hotline.console.page.PageContext;
 import hotline.console.page.TypedText;
 import hotline.console.present.FlightText;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,29 +53,34 @@ public final class NoticePage {
         || (notice.state() == NoticeStatus.ACCEPTED && !notice.end().isAfter(page.now()));
   }
 
-  /**
-   * Returns whether one of this party's flights may still be on the ground. A broad flight is
-   * activated with its blocks, and so possibly before its take-off.
-   */
-  public static boolean mayBeOnGround(FlightViews.Notice notice) {
-    return notice.state() == NoticeStatus.ACCEPTED
-        || (notice.state() == NoticeStatus.ACTIVATED && notice.broad() != null);
-  }
-
-  /**
-   * Returns whether a flight is a sortie of this party that has been reported as flying, or has
-   * left.
-   */
+  /** Returns whether a flight is a sortie of this party that may have left. */
   public static boolean canChangeInFlight(PageContext page, FlightViews.Notice notice) {
-    BroadViews.BroadFlight broad = notice.broad();
     return notice.own()
         && !page.isReadOnly()
         && notice.state() != NoticeStatus.ENDED
-        && (notice.state() != NoticeStatus.ACCEPTED || (broad != null && broad.tookOff() != null))
+        && notice.phase() != FlightStage.ON_GROUND
         && IfRecordOpen.queryOrEmpty(
                 () -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
             .filter(each -> each.sortie() != null)
             .isPresent();
+  }
+
+  /** Returns whether <i>Flying</i> has to ask for the time, because nothing else gives it. */
+  public static boolean asksWhenItLeft(PageContext page, FlightStage phase, Instant planned) {
+    return !phase.hasLeft() && Duration.between(planned, page.now()).abs().toMinutes() > 0;
+  }
+
+  /**
+   * Returns the seconds by which to delay a flight that has missed its start, so that it leaves on
+   * a whole minute, at least five minutes from now. The result is empty beyond the limit of an
+   * hour.
+   */
+  public static OptionalLong delaySeconds(PageContext page, Instant planned) {
+    Instant next = page.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(6));
+    long seconds = Duration.between(planned, next).toSeconds();
+    return seconds <= Duration.ofHours(1).toSeconds()
+        ? OptionalLong.of(seconds)
+        : OptionalLong.empty();
   }
 
   public static boolean isOffPlan(FlightViews.Notice notice) {

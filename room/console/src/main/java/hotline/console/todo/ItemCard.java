@@ -199,6 +199,8 @@ public final class ItemCard {
         yield link(
             page, page.localise(formation.words()), page.noticeUrl(formation.entity()) + "#nc");
       }
+      case FOLLOWED_FLIGHT, STEP_NOT_RECORDED ->
+          ofSubject(page, item, "takeoff/followed", "flight");
       case LATE_FLIGHT -> ofSubject(page, item, "todo/late", "flight");
       case OWN_MEETING -> ofSubject(page, item, "todo/ownMeeting", "meeting");
       case TAKE_OFF_CHECK, TAKE_OFF_WAIT, TAKE_OFF_DUE, MISSED_START, NOT_ACTIVATED ->

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Datum;
 import hotline.api.query.Past;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.traffic.FlightCoverage;
 import hotline.api.view.traffic.PositionViews;
@@ -291,7 +292,8 @@ class MapTest {
         List.of(),
         List.of(),
         null,
-        null);
+        null,
+        FlightStage.ON_GROUND);
   }
 
   @Test

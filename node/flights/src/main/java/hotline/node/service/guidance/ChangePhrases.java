@@ -2,6 +2,7 @@ package hotline.node.service.guidance;
 
 import hotline.alarms.TitleNames;
 import hotline.node.base.Micros;
+import hotline.node.own.FlightChangeStore.Changes;
 import hotline.node.own.FlightChangeStore.Instruction;
 import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.text.Sentence;
@@ -10,6 +11,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Words the changes in flight for a pilot, and for the officer who checks them. */
 public final class ChangePhrases {
@@ -23,9 +25,25 @@ public final class ChangePhrases {
     return describe(change, Sentence::verbatim);
   }
 
-  /** Returns a change as it is read out. */
-  static Sentence speak(Instruction change) {
-    return describe(change, AmendmentWording::speak);
+  /** Works like {@link #summarise(Instruction)} for all that a pilot has yet to be told. */
+  public static Sentence summarise(Changes changes) {
+    return describe(changes, Sentence::verbatim);
+  }
+
+  /** Returns all that a pilot has yet to be told, as it is read out. */
+  static Sentence speak(Changes changes) {
+    return describe(changes, AmendmentWording::speak);
+  }
+
+  private static Sentence describe(Changes changes, Function<String, Sentence> levels) {
+    return Sentence.join(
+        ", ",
+        Stream.concat(
+                changes.cancelled().stream()
+                    .map(each -> Sentence.of("say.change.cancel", time(each.atUs())))
+                    .distinct(),
+                changes.untold().stream().map(each -> describe(each, levels)))
+            .toList());
   }
 
   private static Sentence describe(Instruction change, Function<String, Sentence> levels) {

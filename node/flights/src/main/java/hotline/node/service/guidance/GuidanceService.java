@@ -46,7 +46,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,7 +88,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     this.store = store;
     this.notices = notices;
     this.planning = planning;
-    finder = new ObstacleFinder(context, store);
+    finder = new ObstacleFinder(context, store, notices.lives());
     levels = new LevelFinder(context, store, finder);
   }
 
@@ -182,7 +181,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                     instructions.add(toInstruction(flight, words, null, untold.planned()));
                   }
                 }));
-    addChangesInFlight(instructions);
+    addChangesInFlight(instructions, nowUs);
     // The newest instruction comes first, because its pilot is waiting for it. The sort keys are
     // computed beforehand, so that they cannot change during the sort.
     Map<String, Long> madeAtUsById = new HashMap<>();
@@ -195,37 +194,51 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     return instructions;
   }
 
-  private void addChangesInFlight(List<PilotInstruction> instructions) {
+  private void addChangesInFlight(List<PilotInstruction> instructions, long nowUs) {
     store
         .flightChanges()
         .all()
-        .forEach((entity, made) ->
+        .forEach((entity, stored) ->
             findLive(entity)
-                .filter(_ -> !made.untold().isEmpty())
-                .ifPresent(flight -> {
-                  List<FlightChangeStore.Instruction> untold =
-                      UntoldChanges.stillValid(made, flight, notices).untold();
-                  if (untold.isEmpty()) {
-                    return;
-                  }
+                .map(flight -> UntoldChanges.stillValid(stored, flight, notices, nowUs))
+                .filter(FlightChangeStore.Changes::hasPhrase)
+                .ifPresent(made -> {
                   var name =
                       new TitleNames.Identifier(
                           store.label(entity).orElseGet(() -> NoticeText.shortReference(entity)));
                   instructions.add(
                       new PilotInstruction(
-                          entity.hex() + CHANGE_ID_INFIX + made.count(),
+                          idOf(entity, made),
                           entity.hex(),
                           name.toString(),
-                          Sentence.join(
-                              ", ", untold.stream().map(ChangePhrases::summarise).toList()),
+                          ChangePhrases.summarise(made),
                           null,
                           false,
-                          Sentence.join(
-                              ", ",
-                              Stream.<Object>concat(
-                                      Stream.of(name), untold.stream().map(ChangePhrases::speak))
-                                  .toList())));
+                          Sentence.join(", ", List.of(name, ChangePhrases.speak(made)))));
                 }));
+  }
+
+  /** An amendment can add a cancellation, and so change the phrase without a further change. */
+  private static String idOf(EntityId flight, FlightChangeStore.Changes made) {
+    return flight.hex()
+        + CHANGE_ID_INFIX
+        + made.count()
+        + (made.cancelled().isEmpty() ? "" : "-" + made.cancelled().size());
+  }
+
+  private void confirmChanges(EntityId flight, String id) throws IOException {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    FlightChangeStore.Changes stored = store.flightChanges().of(flight);
+    FlightChangeStore.Changes told =
+        findLive(flight)
+            .map(it -> UntoldChanges.stillValid(stored, it, notices, nowUs))
+            .orElse(stored);
+    store
+        .flightChanges()
+        .update(
+            flight,
+            it ->
+                it.equals(stored) && id.equals(idOf(flight, told)) ? told.afterTelling(nowUs) : it);
   }
 
   /**
@@ -243,12 +256,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
 
   /** A level that was changed at the take-off is neither a climb nor a descent. */
   private boolean wasAmendedInFlight(Notice flight) {
-    return flight.state() != NoticeState.ACCEPTED
-        && store
-            .takeOffs()
-            .find(flight.entity())
-            .filter(each -> each.version() == flight.version())
-            .isEmpty();
+    return notices.lives().phaseOf(flight).mayHaveLeft()
+        && notices.lives().lifeOf(flight.entity()).departureVersion() != flight.version();
   }
 
   private void addKeepOutInstructions(
@@ -359,15 +368,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
           EntityId flight = new EntityId(HexFormat.of().parseHex(each.entity()));
           String keepOut = each.keepOut();
           if (each.id().contains(CHANGE_ID_INFIX)) {
-            store
-                .flightChanges()
-                .update(
-                    flight,
-                    it ->
-                        each.id().endsWith(CHANGE_ID_INFIX + it.count())
-                            ? new FlightChangeStore.Changes(
-                                it.count(), it.version(), it.madeUs(), List.of())
-                            : it);
+            confirmChanges(flight, each.id());
           } else if (keepOut == null) {
             long version = Long.parseLong(each.id().substring(each.entity().length() + 1));
             stored.confirmVersion(new NoticeRef(flight, version));

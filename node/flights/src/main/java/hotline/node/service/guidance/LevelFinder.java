@@ -61,7 +61,7 @@ final class LevelFinder {
 
   /** Returns the time before which a flight is ignored, because it has been flown. */
   private long aheadFromUs(Flight flight) {
-    return obstacles.isAirborne(flight)
+    return obstacles.mayHaveLeft(flight)
         ? Micros.fromInstant(context.clock().instant())
         : Long.MIN_VALUE;
   }

@@ -7,7 +7,6 @@ import hotline.api.view.FlightObstacle;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
-import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -17,6 +16,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.KeepOutCrossing;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.life.FlightLives;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.LinkedFlights;
@@ -44,6 +44,7 @@ public final class ObstacleFinder {
 
   private final ViewContext context;
   private final PrivateStore store;
+  private final FlightLives lives;
 
   /**
    * A flight, declared or not.
@@ -56,7 +57,8 @@ public final class ObstacleFinder {
       NoticeRequest.@Nullable Declare entered,
       Terms terms) {}
 
-  public ObstacleFinder(ViewContext context, PrivateStore store) {
+  public ObstacleFinder(ViewContext context, PrivateStore store, FlightLives lives) {
+    this.lives = lives;
     this.context = context;
     this.store = store;
   }
@@ -105,7 +107,7 @@ public final class ObstacleFinder {
             new ObstacleChoices(
                 FlightAirspace.exact(flight.airspace().flown()),
                 nowUs,
-                isAirborne(flight),
+                mayHaveLeft(flight),
                 volumes,
                 flight.terms().minima());
         found.add(
@@ -124,7 +126,7 @@ public final class ObstacleFinder {
           && volumes.stream().allMatch(each -> each.path() == null)) {
         ObstacleChoices search =
             new ObstacleChoices(
-                flight.airspace(), nowUs, isAirborne(flight), volumes, flight.terms().minima());
+                flight.airspace(), nowUs, mayHaveLeft(flight), volumes, flight.terms().minima());
         if (search.isCrossed()) {
           Sentence name =
               Sentence.of(
@@ -180,7 +182,7 @@ public final class ObstacleFinder {
     return Stream.of(
             search.above(terrain),
             search.below(terrain),
-            isAirborne(flight)
+            mayHaveLeft(flight)
                 ? Optional.<ObstacleChoices.Clearance>empty()
                 : search.after(startOf(flight)))
         .flatMap(Optional::stream)
@@ -226,11 +228,10 @@ public final class ObstacleFinder {
         .anyMatch(group -> group.contains(own.versionRef()));
   }
 
-  boolean isAirborne(Flight flight) {
+  boolean mayHaveLeft(Flight flight) {
     return context
         .read(state -> state.notices().findLive(flight.notice().entity()))
-        .filter(current ->
-            current.state() != NoticeState.ACCEPTED || store.recovery().mayHaveLostTakeOff(current))
+        .filter(current -> lives.phaseOf(current).mayHaveLeft())
         .isPresent();
   }
 

@@ -3,15 +3,12 @@ package hotline.node.service.notice;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.line.base.EntityId;
-import hotline.line.body.Body;
-import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
-import hotline.record.cbor.Decoded;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.Optional;
@@ -60,6 +57,14 @@ public final class AmendmentTurns {
    */
   public Reply amendNotice(
       String idOrReference, @Nullable Integer expectedVersion, Function<Notice, Reply> amendment) {
+    return amendNotice(idOrReference, expectedVersion, false, amendment);
+  }
+
+  private Reply amendNotice(
+      String idOrReference,
+      @Nullable Integer expectedVersion,
+      boolean mayQueue,
+      Function<Notice, Reply> amendment) {
     Optional<EntityId> found = noticeService.findLiveNotice(idOrReference).map(Notice::entity);
     if (found.isEmpty()) {
       return StatementService.refused(Refusals.NOTICE_UNKNOWN, idOrReference);
@@ -70,7 +75,7 @@ public final class AmendmentTurns {
     try {
       // Check the outbox before the state of the line, so that a declaration that is recorded
       // between the two checks is not missed.
-      if (hasDeclarationInOutbox(found.get())) {
+      if (!mayQueue && hasDeclarationInOutbox(found.get())) {
         return amendmentPendingRefusal();
       }
       Optional<Notice> current = context.read(state -> state.notices().findLive(found.get()));
@@ -96,11 +101,25 @@ public final class AmendmentTurns {
       String idOrReference,
       @Nullable Integer expectedVersion,
       BiFunction<Notice, Turn, Reply> move) {
+    return moveNotice(idOrReference, expectedVersion, false, move);
+  }
+
+  /**
+   * Works like {@link #moveNotice(String, Integer, BiFunction)}.
+   *
+   * @param mayQueue whether the function builds on a version that waits in the outbox
+   */
+  public Reply moveNotice(
+      String idOrReference,
+      @Nullable Integer expectedVersion,
+      boolean mayQueue,
+      BiFunction<Notice, Turn, Reply> move) {
     boolean holdsLock = false;
     try {
       for (int attempt = 1; ; attempt++) {
         var turn = new Turn();
-        Reply reply = amendNotice(idOrReference, expectedVersion, each -> move.apply(each, turn));
+        Reply reply =
+            amendNotice(idOrReference, expectedVersion, mayQueue, each -> move.apply(each, turn));
         if (turn.isOvertaken && awaitTurnToMove()) {
           holdsLock = true;
         } else if (!isRefusedAsStale(reply) || attempt >= STALE_SUBMIT_ATTEMPTS_MAX) {
@@ -163,11 +182,7 @@ public final class AmendmentTurns {
   }
 
   boolean hasDeclarationInOutbox(EntityId entity) {
-    return context.outbox().waitingStatements().stream()
-        .filter(each -> each.header().kind() == Kind.NOTICE.code())
-        .anyMatch(each ->
-            Body.decode(Kind.NOTICE, each.content())
-                    instanceof Decoded.Value<Body>(NoticeBody.Declare declared)
-                && declared.entity().equals(entity));
+    return WaitingNotices.of(context.outbox(), entity).stream()
+        .anyMatch(NoticeBody.Declare.class::isInstance);
   }
 }

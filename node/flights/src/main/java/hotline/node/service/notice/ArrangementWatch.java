@@ -3,12 +3,11 @@ package hotline.node.service.notice;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.line.base.EntityId;
-import hotline.line.body.NoticeState;
 import hotline.line.message.Arrangement.Region;
 import hotline.line.message.ArrangementLog.Proposal;
 import hotline.node.base.Micros;
-import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.life.FlightLives;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.flight.BindingArrangements.Binding;
 import hotline.safetynet.flight.BreachCheck;
@@ -35,18 +34,18 @@ final class ArrangementWatch {
   private static final long REACTION_US = 2 * TELLING_US;
 
   private final ViewContext context;
-  private final PrivateStore store;
+  private final FlightLives lives;
   private final Supplier<TrafficPicture> traffic;
   private final DangerRegister dangers;
 
   ArrangementWatch(
       ViewContext context,
-      PrivateStore store,
+      FlightLives lives,
       Supplier<TrafficPicture> traffic,
       DangerRegister dangers) {
     this.dangers = dangers;
     this.context = context;
-    this.store = store;
+    this.lives = lives;
     this.traffic = traffic;
   }
 
@@ -55,19 +54,16 @@ final class ArrangementWatch {
    * room that proposed cannot know when the other agrees, so it is given no time.
    */
   boolean isPilotOverdue(Proposal agreed, EntityId flight) {
-    return isAirborne(flight)
+    return mayHaveLeft(flight)
         && (!agreed.addressee().equals(context.party())
             || Micros.fromInstant(context.view().instant()) > agreedUs(agreed) + TELLING_US);
   }
 
-  /** Returns whether one of this party's flights is active, has taken off, or is seen flying. */
-  boolean isAirborne(EntityId flight) {
+  boolean mayHaveLeft(EntityId flight) {
     return context
-            .read(state -> state.notices().findLive(flight))
-            .filter(each -> each.state() != NoticeState.ACCEPTED)
-            .isPresent()
-        || store.takeOffTimes().find(flight).filter(each -> !each.retracted()).isPresent()
-        || tracksOf(flight).stream().anyMatch(each -> !each.onGround());
+        .read(state -> state.notices().findLive(flight))
+        .filter(each -> lives.phaseOf(each).mayHaveLeft())
+        .isPresent();
   }
 
   /** Returns the pressure altitude at which one of this party's flights is seen in a place. */

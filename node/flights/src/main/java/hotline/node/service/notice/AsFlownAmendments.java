@@ -5,6 +5,7 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
+import hotline.flight.Timing;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
@@ -13,6 +14,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.common.ViewContext;
+import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -70,6 +72,68 @@ public final class AsFlownAmendments {
     return reply.done() ? shiftFollowers(followers, shiftUs, reply) : reply;
   }
 
+  /** Returns why {@link #follow} would fail at present, or an empty sentence. */
+  Sentence obstacleTo(Notice flight, Timing timing, @Nullable Integer stay, Terms terms) {
+    FlightAirspace next =
+        followed(notices.ownAirspace(flight.versionRef()), timing, stay).orElse(null);
+    if (next == null) {
+      return Sentence.of("follow.impossible");
+    }
+    return DeclaredExtents.isRefusedBySuspension(context, flight, next.declared(), terms)
+        ? Sentence.of("follow.suspended")
+        : planning.refusalIfChangeIsUndeclared(flight).map(Reply::sentence).orElse(Sentence.EMPTY);
+  }
+
+  /**
+   * Amends an exact flight so that it covers a range of delays, or has a longer stay. The flights
+   * that continue it go with it, except a broad one that would need other blocks.
+   */
+  Reply follow(Notice flight, Timing timing, @Nullable Integer stay) {
+    List<Notice> followers = LinkedFlights.followersOf(flight, context, store);
+    Reply reply = follow(flight, airspace -> followed(airspace, timing, stay));
+    if (!reply.done() || timing.isAsDeclared()) {
+      return reply;
+    }
+    for (Notice each : followers) {
+      FlightAirspace airspace = notices.ownAirspace(each.versionRef());
+      if (!airspace.isBroad()) {
+        var _ = follow(each, next -> followed(next, timing, null));
+      } else if (airspace.staysInBlocks(
+          timing.latestUs(), Micros.fromInstant(context.clock().instant()))) {
+        var _ = shiftFollower(each, timing.latestUs());
+      }
+    }
+    return reply;
+  }
+
+  /** The amendment is no move, so it uses up none of the limits of the terms. */
+  private Reply follow(Notice flight, Function<FlightAirspace, Optional<FlightAirspace>> change) {
+    return amend(
+        new NoticeRequest.Shift(
+            flight.entity().hex(), 0L, 0L, null, Math.toIntExact(flight.version())),
+        change,
+        Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("follow.impossible")));
+  }
+
+  private Optional<FlightAirspace> followed(
+      FlightAirspace exact, Timing timing, @Nullable Integer stay) {
+    try {
+      return stay != null
+          ? exact.withLongerStay(stay, timing.latestUs())
+          : context
+              .terms()
+              .flatMap(
+                  terms -> SortieSteps.covering(exact.flown(), timing, context.bandReader(), terms))
+              .map(FlightAirspace::exact);
+    } catch (BadInput _) {
+      return Optional.empty();
+    }
+  }
+
+  List<Sentence> keepOutWarnings(FlightAirspace airspace, Terms terms) {
+    return planning.keepOutWarnings(airspace.flown().volumes(), terms);
+  }
+
   /** Shifts every follower that can be shifted. If one cannot, the result names it. */
   private Reply shiftFollowers(List<Notice> followers, long shiftUs, Reply ofLeader) {
     List<String> failed = new ArrayList<>();
@@ -103,10 +167,16 @@ public final class AsFlownAmendments {
     }
   }
 
+  /** A flight that is delayed on the ground can still be moved as far as the terms allow. */
   private Reply shift(String entity, @Nullable Integer version, long shiftUs) {
+    boolean hasLeft =
+        notices
+            .findLiveNotice(entity)
+            .filter(each -> notices.lives().phaseOf(each).mayHaveLeft())
+            .isPresent();
     return amend(
         new NoticeRequest.Shift(
-            entity, 0L, TimeUnit.MICROSECONDS.toSeconds(shiftUs), null, version),
+            entity, 0L, hasLeft ? TimeUnit.MICROSECONDS.toSeconds(shiftUs) : 0, null, version),
         airspace -> airspace.retimed(shiftUs),
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
   }

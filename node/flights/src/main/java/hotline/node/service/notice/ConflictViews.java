@@ -28,6 +28,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.MinimaText;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.life.FlightLives;
 import hotline.node.service.message.MessageViews;
 import hotline.record.statement.StatementId;
 import hotline.safetynet.danger.DangerRegister;
@@ -75,6 +76,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
       PrivateStore store,
       ConflictTracker conflictTracker,
       MessageViews messageViews,
+      FlightLives lives,
       Supplier<TrafficPicture> traffic,
       DangerRegister dangers) {
     this.context = context;
@@ -82,7 +84,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
     this.messageViews = messageViews;
     this.store = store;
     arrangementViews =
-        new ArrangementViewBuilder(context, new ArrangementWatch(context, store, traffic, dangers));
+        new ArrangementViewBuilder(context, new ArrangementWatch(context, lives, traffic, dangers));
     arrangements =
         new Arrangements(
             context, store, conflictTracker, messageViews::unrecordedArrangementEndings);
@@ -338,7 +340,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
             .read(state -> state.notices().findLive(pairState.other().entity()))
             .filter(each -> each.state() != NoticeState.ACCEPTED)
             .isPresent()
-        && !arrangementViews.watch().isAirborne(pairState.own().entity());
+        && !arrangementViews.watch().mayHaveLeft(pairState.own().entity());
   }
 
   private static FlightViews.ConflictPeriod toView(TimeInterval times) {

@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.query.FlightAttentionApi;
+import hotline.api.query.FlightAttentionApi.FollowedFlight;
 import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.traffic.FlightCoverage;
@@ -35,6 +36,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
   private final UndeclaredFlights undeclaredFlights;
   private final UntimelyFlightViews untimelyFlights;
   private final LateFlights lateFlights;
+  private final FlightFollower follower;
   private final OwnMeetings ownMeetings;
   private final NextTakeOffs nextTakeOffs;
   private final Supplier<FlightCoverage> coverage;
@@ -45,7 +47,9 @@ public final class FlightAttentionService implements FlightAttentionApi {
       UndeclaredFlights undeclaredFlights,
       Supplier<FlightCoverage> coverage,
       LateFlights lateFlights,
-      OwnMeetings ownMeetings) {
+      OwnMeetings ownMeetings,
+      FlightFollower follower) {
+    this.follower = follower;
     this.ownMeetings = ownMeetings;
     this.lateFlights = lateFlights;
     this.coverage = coverage;
@@ -78,6 +82,11 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<LateFlight> lateFlights() {
     return lateFlights.list();
+  }
+
+  @Override
+  public List<FollowedFlight> followedFlights() {
+    return follower.list();
   }
 
   @Override

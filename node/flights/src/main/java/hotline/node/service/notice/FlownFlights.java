@@ -8,12 +8,12 @@ import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.FlownRoute;
 import hotline.flight.Timing;
+import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
 import hotline.line.body.Kind;
 import hotline.line.body.NoticeBody;
-import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -76,41 +76,32 @@ public final class FlownFlights {
     return delays.current();
   }
 
-  /**
-   * Returns whether a flight has been reported as flying, has taken off, is seen on its route, or
-   * may have taken off according to data that has been lost.
-   */
-  public boolean isAirborne(Notice flight) {
-    return flight.state() != NoticeState.ACCEPTED
-        || store.recovery().mayHaveLostTakeOff(flight)
-        || delays.current().byFlight().containsKey(flight.entity());
+  MeasuredDelays delays() {
+    return delays;
+  }
+
+  /** Returns the phase of any party's flight. */
+  public FlightPhase phaseOf(Notice flight) {
+    return notices.lives().phaseOf(flight);
   }
 
   /**
    * Returns the moment at which a flight would be given a new plan, or empty if it is not in the
-   * air. An activated flight is on the ground before its route begins, and once an officer has
-   * retracted its take-off. A flight that has not been activated is in the air if it has been
-   * tracked on its route.
+   * air.
    *
    * @param earlier the old plan, at the times at which the aircraft flies it
    */
   Optional<ChangeOfPlan> changeOf(
       Notice flight, List<ExactVolume> earlier, long fromUs, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    ChangeOfPlan.Sighting sighting =
-        isAirborne(flight) ? delays.sightingOf(flight.entity()).orElse(null) : null;
-    boolean isRetracted =
-        flight.state() != NoticeState.ACCEPTED
-            && store.takeOffTimes().find(flight.entity()).filter(it -> it.retracted()).isPresent();
     return Optional.of(
             new ChangeOfPlan(
                 earlier,
-                sighting,
+                delays.sightingOf(flight.entity()).orElse(null),
                 Math.min(nowUs, fromUs),
                 fromUs,
                 terms.separation().datumMarginFt()))
-        .filter(
-            each -> isAirborne(flight) && (sighting != null || !isRetracted) && each.isUnderWay());
+        .filter(each -> phaseOf(flight).mayHaveLeft() && each.isUnderWay());
   }
 
   /**
@@ -119,7 +110,7 @@ public final class FlownFlights {
    */
   public List<ExactVolume> additionsTo(Notice flight, FlownRoute next, Terms terms) {
     FlownRoute present = notices.ownAirspace(latestVersionOf(flight)).flown();
-    if (present.volumes().isEmpty() || next.volumes().isEmpty() || !isAirborne(flight)) {
+    if (present.volumes().isEmpty() || next.volumes().isEmpty() || !phaseOf(flight).mayHaveLeft()) {
       return List.of();
     }
     long nowUs = Micros.fromInstant(context.clock().instant());

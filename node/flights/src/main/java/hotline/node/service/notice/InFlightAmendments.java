@@ -2,7 +2,6 @@ package hotline.node.service.notice;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
-import hotline.api.input.SortieText;
 import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
@@ -86,23 +85,28 @@ public final class InFlightAmendments {
    */
   public Option optionAt(
       Notice flight, NoticeRequest.ChangeInFlight request, long nowUs, long atUs, Terms terms) {
-    FlightAirspace recorded = notices.ownAirspace(flight.versionRef());
+    FlightAirspace signed =
+        notices.ownAirspace(WaitingNotices.latestVersionOf(context.outbox(), flight));
     FlightAirspace latest = latestAirspaceOf(flight);
     if (request.change() == FlightChange.DECLARE
         && flown.latestVersionOf(flight).version() > flight.version()) {
+      if (WaitingNotices.latestVersionOf(context.outbox(), flight)
+          .equals(flown.latestVersionOf(flight))) {
+        throw new BadInput("notice.amendment-waits");
+      }
       return new Option(atUs, latest, true, null, null, Sentence.EMPTY);
     }
     if (latest.flown().sortie() == null) {
       throw new BadInput("change.no-legs");
     }
+    if (!flown.phaseOf(flight).mayHaveLeft()) {
+      throw new BadInput("change.not-flying");
+    }
     MeasuredDelays.Delay measured = flown.measurements().byFlight().get(flight.entity());
     if (measured != null && Math.abs(measured.us()) > FlightDelay.DELAY_MAX_US) {
       throw new BadInput("change.far-off-time");
     }
-    Itinerary.Progress progress =
-        measured != null && measured.isSeen() && measured.route().equals(latest.flown())
-            ? measured.progress()
-            : null;
+    Itinerary.Progress progress = progressOf(flight, latest);
     FlownRoute real = asFlown(flight, latest, progress, terms);
     var change =
         new SortieChange(
@@ -113,14 +117,12 @@ public final class InFlightAmendments {
             atUs,
             context.bandReader(),
             terms);
-    SortieChange.Result changed = change.apply();
+    SortieChange.Result changed = change.apply(changesOf(flight, nowUs).hasPendingLevel(nowUs));
     // The old plan includes the way of an earlier change, which the aircraft may still be flying.
     FlownRoute earlier = FlownRoute.of(changed.flown()).followedBy(latest.flown().appended());
     FlownRoute next = FlownRoute.of(changed.next());
     boolean isOnGround = changed.instruction().isOnGround();
-    if (!flown.isAirborne(flight)) {
-      throw new BadInput("change.not-flying");
-    }
+
     List<ExactVolume> way = new ArrayList<>();
     if (!isOnGround) {
       ChangeOfPlan moment =
@@ -138,12 +140,12 @@ public final class InFlightAmendments {
           });
     }
     FlightAirspace airspace =
-        recorded.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
+        signed.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
     FlightReader.requireAllowedCount(airspace, terms);
     return new Option(
         atUs,
         airspace,
-        !airspace.declared().equals(recorded.declared()),
+        !airspace.declared().equals(signed.declared()),
         changed.entered(),
         changed.instruction(),
         change.assumption());
@@ -156,7 +158,9 @@ public final class InFlightAmendments {
       Notice flight, FlightAirspace airspace, Itinerary.@Nullable Progress progress, Terms terms) {
     FlownRoute route = airspace.flown();
     if (progress == null) {
-      return covering(route, flown.timingOn(flight.entity(), route, terms), terms);
+      // An aircraft that was reported early may have left later.
+      Timing timing = flown.timingOn(flight.entity(), route, terms);
+      return SortieSteps.covering(route, timing, context.bandReader(), terms).orElse(route);
     }
     long delayUs = FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
     FlightAirspace shifted = FlightAirspace.exact(route.shifted(delayUs).orElse(route));
@@ -174,23 +178,6 @@ public final class InFlightAmendments {
             ? shifted.withLongerStay(stay, overUs).orElse(shifted)
             : shifted)
         .flown();
-  }
-
-  /**
-   * Returns a sortie that covers every delay of a timing. An aircraft that was reported early may
-   * have left later, so the sortie is shifted to the middle of that range, with a wider margin.
-   */
-  private FlownRoute covering(FlownRoute route, Timing timing, Terms terms) {
-    long halfUs = (timing.latestUs() - timing.earliestUs()) / 2;
-    FlownRoute shifted = route.shifted(timing.earliestUs() + halfUs).orElse(route);
-    if (halfUs == 0) {
-      return shifted;
-    }
-    Sortie sortie = Objects.requireNonNull(shifted.sortie());
-    var steps = new SortieSteps(sortie, context.inputReader());
-    steps.options.put(
-        SortieText.Item.MARGIN, SortieSteps.format(sortie.assumptions().timeMarginUs() + halfUs));
-    return FlownRoute.of(steps.build(context.bandReader(), terms));
   }
 
   /**
@@ -224,6 +211,43 @@ public final class InFlightAmendments {
     return cautions;
   }
 
+  private Itinerary.@Nullable Progress progressOf(Notice flight, FlightAirspace latest) {
+    MeasuredDelays.Delay measured = flown.measurements().byFlight().get(flight.entity());
+    return measured != null && measured.isSeen() && measured.route().equals(latest.flown())
+        ? measured.progress()
+        : null;
+  }
+
+  /** Returns whether a flight is a sortie that is in a stay or a stop, after which it continues. */
+  public boolean hasStayToLeave(Notice flight, long nowUs, Terms terms) {
+    FlightAirspace latest = latestAirspaceOf(flight);
+    Itinerary.Progress progress = progressOf(flight, latest);
+    Sortie real =
+        latest.flown().sortie() == null ? null : asFlown(flight, latest, progress, terms).sortie();
+    var leave = new NoticeRequest.ChangeInFlight(flight.entity().hex(), FlightChange.LEAVE);
+    return real != null
+        && new SortieChange(
+                leave,
+                real,
+                progress == null ? 0 : progress.leg(),
+                nowUs,
+                nowUs,
+                context.bandReader(),
+                terms)
+            .hasStayToLeave();
+  }
+
+  private Changes changesOf(Notice flight, long nowUs) {
+    return UntoldChanges.stillValid(
+        store.flightChanges().of(flight.entity()), flight, notices, nowUs);
+  }
+
+  /** Returns what the pilot has to be told once an option has been applied. */
+  public Changes changesAfter(Notice flight, Option option) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    return changesOf(flight, nowUs).followedBy(option.instruction, flight.version(), nowUs);
+  }
+
   private TerrainCheck terrainAhead(FlightAirspace airspace, Terms terms) {
     return TerrainCheck.of(airspace.flown(), context.surface(), terms.separation().datumMarginFt())
         .from(Micros.fromInstant(context.clock().instant()) + 2 * ChangeOfPlan.REACTION_US);
@@ -254,7 +278,9 @@ public final class InFlightAmendments {
    */
   public Reply apply(Notice flight, Option option, Terms terms) {
     EntityId id = flight.entity();
-    NoticeRef ref = option.amends ? PlanningService.nextVersionRef(flight) : flight.versionRef();
+    // The outbox keeps the order of the changes that wait for the host.
+    NoticeRef signed = WaitingNotices.latestVersionOf(context.outbox(), flight);
+    NoticeRef ref = option.amends ? new NoticeRef(id, signed.version() + 1) : signed;
     Changes earlier = store.flightChanges().of(id);
     NoticeRequest.Route route =
         option.entered != null
@@ -282,7 +308,7 @@ public final class InFlightAmendments {
           .update(
               id,
               it ->
-                  UntoldChanges.stillValid(it, flight, notices)
+                  UntoldChanges.stillValid(it, flight, notices, nowUs)
                       .followedBy(option.instruction, ref.version(), nowUs));
       if (!option.amends) {
         return Reply.ok(Sentence.of("change.stored"));

@@ -7,7 +7,6 @@ import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
-import hotline.flight.Sortie;
 import hotline.flight.Timing;
 import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
@@ -51,6 +50,7 @@ public final class LateFlights {
   private final TrafficCollector traffic;
   private final NearbyDangers dangers;
   private final FlownFlights flown;
+  private final FlightFollower follower;
   private volatile Result last = new Result(null, Map.of(), List.of());
 
   public LateFlights(
@@ -58,7 +58,9 @@ public final class LateFlights {
       PrivateStore store,
       NoticeService notices,
       TrafficCollector traffic,
-      NearbyDangers dangers) {
+      NearbyDangers dangers,
+      FlightFollower follower) {
+    this.follower = follower;
     this.context = context;
     this.store = store;
     this.notices = notices;
@@ -98,14 +100,10 @@ public final class LateFlights {
     Notice flight = delay.flight();
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     long lateUs = FlightDelay.shiftUs(airspace, delay.us(), nowUs, terms.separation());
-    if (lateUs == 0) {
+    if (lateUs == 0 || follower.isAmending(flight, terms)) {
       return Optional.empty();
     }
-    Sortie sortie = delay.route().sortie();
-    Integer stay =
-        sortie != null && lateUs > 0 && delay.progress().overstayUs() > 0
-            ? sortie.airborneStays().indexOf(delay.progress().leg()) + 1
-            : null;
+    Integer stay = delay.overstayedStay();
     long shiftUs = stay == null ? lateUs : FlightDelay.longerStayUs(lateUs);
     var found = new Findings(terms, nowUs);
     if (!found.check(

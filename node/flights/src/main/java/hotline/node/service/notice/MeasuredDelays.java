@@ -2,6 +2,7 @@ package hotline.node.service.notice;
 
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
+import hotline.airspace.typed.TypedDistance;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.ChangeOfPlan;
 import hotline.flight.FlightAirspace;
@@ -9,9 +10,13 @@ import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
 import hotline.flight.Itinerary;
 import hotline.flight.Itinerary.Progress;
+import hotline.flight.Sortie;
 import hotline.flight.Timing;
+import hotline.flight.life.FlightFact.Seen;
+import hotline.flight.life.FlightLife;
 import hotline.line.LineState;
 import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -19,7 +24,6 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.safetynet.flight.ConformanceStatus;
 import hotline.safetynet.flight.PlanAdherence;
-import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
@@ -27,7 +31,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +56,9 @@ final class MeasuredDelays {
 
   private static final long SIGHTING_AGE_MAX_US = 20_000_000;
 
+  /** An aircraft that is first seen on its route this near to its origin has left from there. */
+  private static final long BASE_RADIUS_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
+
   /** The states in which an aircraft is airborne at a trusted position. */
   private static final Set<PlanAdherence> COMPARED =
       EnumSet.of(
@@ -64,16 +70,34 @@ final class MeasuredDelays {
   /**
    * The delay of an aircraft on the route of a flight, which includes any local shift.
    *
-   * @param isSeen whether a track has shown it
+   * @param sighting the track that has shown it, or null if it follows from the take-off
    * @param foundUs when it was last confirmed
    */
-  record Delay(Notice flight, FlownRoute route, Progress progress, boolean isSeen, long foundUs) {
+  record Delay(
+      Notice flight, FlownRoute route, Progress progress, @Nullable Seen sighting, long foundUs) {
+    boolean isSeen() {
+      return sighting != null;
+    }
+
+    /** Returns whether a track is on the route now. */
+    boolean isFresh(long nowUs) {
+      return isSeen() && Math.abs(nowUs - foundUs) <= 2 * REFRESH_US;
+    }
+
+    /** Returns the number of the stay in which the aircraft has become late, or null. */
+    @Nullable Integer overstayedStay() {
+      Sortie sortie = route.sortie();
+      return sortie != null && us() > 0 && progress.overstayUs() > 0
+          ? sortie.airborneStays().indexOf(progress.leg()) + 1
+          : null;
+    }
+
     long us() {
       return progress.delayUs();
     }
 
     Timing timing(Terms terms) {
-      return timingOf(route, us(), isSeen, terms);
+      return timingOf(route, us(), isSeen(), terms);
     }
 
     /** Returns whether the aircraft is early, and should have reached the end of its flight. */
@@ -85,7 +109,7 @@ final class MeasuredDelays {
   /**
    * The delays at one time. A new instance means that they have been measured again.
    *
-   * @param tracked the live flights whose delay a track has given since the node started
+   * @param tracked the live flights whose delay a track has ever given
    */
   record Snapshot(
       long atUs,
@@ -116,7 +140,7 @@ final class MeasuredDelays {
     long changeCount =
         context.read(LineState::appliedEntryCount)
             + store.localShiftCount()
-            + store.takeOffTimes().changeCount();
+            + store.lives().pressCount();
     Snapshot known = last;
     if (known.changeCount != changeCount || Math.abs(nowUs - known.atUs) >= REFRESH_US) {
       known = context.terms().map(terms -> measureAll(terms, nowUs, changeCount)).orElse(known);
@@ -136,33 +160,35 @@ final class MeasuredDelays {
     Map<String, Delay> byTrack = findByTrack(picture, live, terms, nowUs);
     Map<EntityId, Delay> byFlight = new HashMap<>();
     byTrack.values().forEach(each -> byFlight.merge(each.flight.entity(), each, nearestInTime()));
-    Set<EntityId> seen =
-        picture.flights().strips().all().stream()
-            .map(Strips.Followed::strip)
-            .filter(each -> each.seen() != null)
-            .flatMap(picture.flights().strips()::flightsOf)
-            .map(each -> new EntityId(HexFormat.of().parseHex(each)))
-            .collect(Collectors.toSet());
     Set<EntityId> tracked = new HashSet<>(last.tracked);
     tracked.retainAll(live.keySet());
     tracked.addAll(byFlight.keySet());
     for (Notice each : live.values()) {
-      if (!tracked.contains(each.entity())) {
-        fromTakeOff(each, nowUs)
-            .filter(delay -> !seen.contains(each.entity()) || outlastsTrack(delay))
-            .ifPresent(delay -> byFlight.put(each.entity(), delay));
+      if (notices.lives().lifeOf(each.entity()).seen() != null) {
+        tracked.add(each.entity());
+      } else if (!tracked.contains(each.entity())) {
+        fromTakeOff(each, nowUs).ifPresent(delay -> byFlight.put(each.entity(), delay));
       }
     }
     return new Snapshot(nowUs, changeCount, byTrack, byFlight, tracked);
   }
 
-  /**
-   * Returns whether the delay of a take-off holds for an aircraft that has been seen, but whose
-   * track has given no delay since the node started. A negative delay, or a local shift, may be the
-   * result of following that track before a restart.
-   */
-  private boolean outlastsTrack(Delay delay) {
-    return delay.us() > 0 && notices.ownAirspace(delay.flight.versionRef()).localShiftUs() == 0;
+  /** Returns the delay that was stored for a flight before the node started, if it still holds. */
+  private Optional<Delay> restore(Notice flight, long nowUs) {
+    FlightLife life = notices.lives().lifeOf(flight.entity());
+    Seen seen = life.seen();
+    if (seen == null
+        || life.tracking() == FlightLife.Tracking.OFF_ROUTE
+        || last.tracked.contains(flight.entity())) {
+      return Optional.empty();
+    }
+    FlownRoute route = notices.ownAirspace(new NoticeRef(flight.entity(), seen.version())).flown();
+    return Optional.of(route)
+        .filter(_ -> !route.volumes().isEmpty())
+        .map(_ -> new Progress(seen.realStartUs() - route.startUs(), seen.leg(), seen.overstayUs()))
+        // It is not fresh, so that nothing is declared before the track has returned.
+        .map(progress -> new Delay(flight, route, progress, seen, nowUs - 3 * REFRESH_US))
+        .flatMap(delay -> carriedOver(delay, flight));
   }
 
   private static BinaryOperator<Delay> nearestInTime() {
@@ -181,6 +207,11 @@ final class MeasuredDelays {
         Optional.ofNullable(live.get(delay.flight.entity()))
             .flatMap(flight -> carriedOver(delay, flight))
             .ifPresent(carried -> earlier.put(track, carried)));
+    for (Notice each : live.values()) {
+      restore(each, nowUs)
+          .ifPresent(
+              delay -> earlier.putIfAbsent(Objects.requireNonNull(delay.sighting).track(), delay));
+    }
     Map<String, Delay> byTrack = new HashMap<>();
     Set<String> compared = new HashSet<>();
     for (ConformanceStatus status : picture.flights().statuses()) {
@@ -208,7 +239,7 @@ final class MeasuredDelays {
   private Optional<Delay> carriedOver(Delay delay, Notice flight) {
     FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
     return FlightDelay.carriedOver(delay.progress, delay.route, route)
-        .map(progress -> new Delay(flight, route, progress, true, delay.foundUs));
+        .map(progress -> new Delay(flight, route, progress, delay.sighting, delay.foundUs));
   }
 
   private Optional<Delay> measure(
@@ -247,11 +278,61 @@ final class MeasuredDelays {
                 .orElse(null);
     return itinerary
         .measure(fix, last, terms.separation())
-        .map(progress -> new Delay(flight, airspace.flown(), progress, true, nowUs));
+        .map(progress ->
+            new Delay(
+                flight,
+                airspace.flown(),
+                progress,
+                toSighting(
+                    flight,
+                    airspace.flown(),
+                    track,
+                    fix,
+                    progress,
+                    known,
+                    itinerary.departureUs().isPresent(),
+                    picture),
+                nowUs));
+  }
+
+  /** Where and when an aircraft was first seen on its route stays the same while its strip does. */
+  private Seen toSighting(
+      Notice flight,
+      FlownRoute route,
+      Track track,
+      Itinerary.Fix fix,
+      Progress progress,
+      @Nullable Delay known,
+      boolean hasDeparture,
+      TrafficPicture picture) {
+    long strip =
+        picture.flights().strips().all().stream()
+            .filter(each -> each.track() != null && each.track().id().equals(track.id()))
+            .mapToLong(each -> each.strip().number())
+            .findAny()
+            .orElse(-1);
+    FlightLife life = notices.lives().lifeOf(flight.entity());
+    Seen first = known != null ? known.sighting : life.seen();
+    if (first != null && first.strip() != strip) {
+      first = null;
+    }
+    boolean isAtBase =
+        hasDeparture
+            && fix.position().distanceMm(route.origin()) <= BASE_RADIUS_MM
+            && progress.leg() <= 1;
+    return new Seen(
+        strip,
+        track.mainId(),
+        first == null ? fix.atUs() : first.sinceUs(),
+        first == null ? isAtBase : first.leftBase(),
+        flight.version(),
+        route.startUs() + progress.measuredUs(),
+        progress.leg(),
+        progress.overstayUs());
   }
 
   /** A route with a band of levels has only blocks, so its centre line comes from its entry. */
-  private Itinerary itineraryOf(Notice flight, FlightAirspace airspace) {
+  Itinerary itineraryOf(Notice flight, FlightAirspace airspace) {
     FlownRoute route = airspace.flown();
     EnteredFlight entered =
         route.sortie() != null || route.volumes().stream().anyMatch(each -> each.path() != null)
@@ -272,16 +353,16 @@ final class MeasuredDelays {
 
   private Optional<Delay> fromTakeOff(Notice flight, long nowUs) {
     if (nowUs > flight.endUs() + FlightDelay.DELAY_MAX_US
-        || notices.takeOffTimes().find(flight).isEmpty()) {
+        || notices.lives().takeOffOf(flight).isEmpty()) {
       return Optional.empty();
     }
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     return takeOffDelayUs(flight, airspace.flown(), itineraryOf(flight, airspace))
-        .map(us -> new Delay(flight, airspace.flown(), Progress.lateBy(us), false, nowUs));
+        .map(us -> new Delay(flight, airspace.flown(), Progress.lateBy(us), null, nowUs));
   }
 
   private Optional<Long> takeOffDelayUs(Notice flight, FlownRoute route, Itinerary itinerary) {
-    OptionalLong atUs = notices.takeOffTimes().atStartOf(flight, route);
+    OptionalLong atUs = notices.lives().takeOffAtStartOf(flight, route);
     return itinerary.departureUs().filter(_ -> atUs.isPresent()).map(us -> atUs.getAsLong() - us);
   }
 
@@ -323,10 +404,10 @@ final class MeasuredDelays {
     return FlightDelay.carriedOver(delay.progress, delay.route, route)
         .map(Progress::delayUs)
         .or(() ->
-            delay.isSeen
+            delay.isSeen()
                 ? Optional.empty()
                 : takeOffDelayUs(delay.flight, route, Itinerary.of(route)))
-        .map(us -> timingOf(route, us, delay.isSeen, terms))
+        .map(us -> timingOf(route, us, delay.isSeen(), terms))
         .orElse(Timing.DECLARED);
   }
 

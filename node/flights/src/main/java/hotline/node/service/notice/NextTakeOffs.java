@@ -68,7 +68,7 @@ final class NextTakeOffs {
     if (own == null || own.isBroad() || own.declared().isEmpty()) {
       return Optional.of(flight.startUs()).filter(_ -> flight.state() == NoticeState.ACCEPTED);
     }
-    if (flown.isAirborne(flight)) {
+    if (flown.phaseOf(flight).mayHaveLeft()) {
       return afterStopUs(flight, own, nowUs);
     }
     long plannedUs = Departure.of(own, nowUs).plannedUs();

@@ -13,11 +13,13 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.Crossing;
 import hotline.api.view.DisputeGround;
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineMode;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.flight.FlightAirspace;
+import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
@@ -31,6 +33,7 @@ import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.base.RuleRefusals;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.PlaceText;
@@ -41,8 +44,10 @@ import hotline.node.service.common.FlightHistory;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
+import hotline.node.service.life.FlightLives;
 import hotline.node.service.terms.TermsService;
 import hotline.record.cbor.Decoded;
+import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -55,17 +60,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Builds the views of notices, and executes the requests that change a notice's state or dispute
  * it. {@code PlanningService} handles declarations.
  */
 public final class NoticeService implements LineQueries.NoticeQueries {
-  private static final Logger LOG = LoggerFactory.getLogger(NoticeService.class);
 
   /** The maximum number of ended notices listed for each party. Older ones remain in the record. */
   private static final int LISTED_ENDED_NOTICES_MAX = 1_000;
@@ -77,14 +80,15 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   private final LineCrossingFinder crossingFinder;
   private final ShortNotice shortNotice;
   private final EnteredFlightViews enteredFlights;
-  private final TakeOffTimes takeOffTimes;
+  private final FlightLives lives;
 
   public NoticeService(
       SigningContext context,
       DetailExchange detailExchange,
       PrivateStore store,
       ConflictTracker conflictTracker,
-      FlightHistory history) {
+      FlightHistory history,
+      Supplier<TrafficPicture> traffic) {
     this.context = context;
     crossingFinder = new LineCrossingFinder(history);
     shortNotice = new ShortNotice(history);
@@ -92,11 +96,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     this.store = store;
     this.conflictTracker = conflictTracker;
     enteredFlights = new EnteredFlightViews(context, store);
-    takeOffTimes = new TakeOffTimes(context, store, history);
+    lives = new FlightLives(context, store, history, traffic, this::plannedFlight);
   }
 
-  public TakeOffTimes takeOffTimes() {
-    return takeOffTimes;
+  public FlightLives lives() {
+    return lives;
   }
 
   @Override
@@ -188,6 +192,21 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         findNotice(idOrReference, state.notices()::findLive, state.notices().liveNotices()));
   }
 
+  /**
+   * Finds one of this party's notices that has not ended.
+   *
+   * @throws RefusedException if there is none
+   */
+  public Notice requireOwn(String idOrReference) {
+    Notice flight =
+        findLiveNotice(idOrReference)
+            .orElseThrow(() -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, idOrReference));
+    if (!flight.party().equals(context.party())) {
+      throw RuleRefusals.toException(Refusals.NOT_OWNER, flight.party());
+    }
+    return flight;
+  }
+
   /** Finds a notice by its ID with {@code byId}, or else by its short reference in {@code all}. */
   public static Optional<Notice> findNotice(
       String idOrReference, Function<EntityId, Optional<Notice>> byId, Collection<Notice> all) {
@@ -242,14 +261,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     Optional<Reply> outdated = NoticeText.refusalIfOutdated(notice.get(), request.version());
     if (outdated.isPresent() && (next == NoticeState.ENDED || next == NoticeState.ACTIVATED)) {
       return outdated.get();
-    }
-    if (next != NoticeState.ENDED && notice.get().party().equals(context.party())) {
-      try {
-        takeOffTimes.onReport(notice.get());
-      } catch (IOException | UncheckedIOException e) {
-        // The report matters more, and the record will give the same time.
-        LOG.atWarn().setCause(e).log("cannot store the time of a take-off");
-      }
     }
     NoticeRef ref = notice.get().versionRef();
     return submit(
@@ -376,8 +387,18 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             .map(each -> AircraftText.toPositionView(each, terms))
             .orElse(null),
         airspace.isBroad()
-            ? BroadFlights.toView(airspace, takeOffTimes.find(notice).orElse(null))
-            : null);
+            ? BroadFlights.toView(airspace, lives.takeOffOf(notice).orElse(null))
+            : null,
+        stageOf(notice, own));
+  }
+
+  private FlightStage stageOf(Notice notice, boolean own) {
+    return switch (own ? lives.phaseOf(notice) : FlightLives.recordedPhaseOf(notice)) {
+      case FlightPhase.OnGround _, FlightPhase.Releasing _ -> FlightStage.ON_GROUND;
+      case FlightPhase.MayBeAirborne _ -> FlightStage.MAY_BE_AIRBORNE;
+      case FlightPhase.Airborne _ -> FlightStage.AIRBORNE;
+      case FlightPhase.Landed _ -> FlightStage.LANDED;
+    };
   }
 
   /** Returns whether a flight's extents allow a crossing at short notice. This reads no volume. */

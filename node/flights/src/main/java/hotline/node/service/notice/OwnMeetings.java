@@ -93,7 +93,7 @@ public final class OwnMeetings {
         flight ->
             context
                 .read(state -> state.notices().findLive(flight))
-                .filter(flown::isAirborne)
+                .filter(each -> flown.phaseOf(each).mayHaveLeft())
                 .isPresent();
     // The flight that begins earlier is named first, so that the order does not depend on random
     // ids.

@@ -434,7 +434,7 @@ public final class PlanningService {
         : reply;
   }
 
-  private List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
+  List<Sentence> keepOutWarnings(List<ExactVolume> volumes, Terms terms) {
     long nowUs = draftService.nowUs();
     return KeepOutCrossing.all(context, terms).stream()
         .filter(each -> each.isCrossedBy(volumes, nowUs))

@@ -1,6 +1,7 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.Circle;
+import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
@@ -43,6 +44,10 @@ final class SortieChange {
   private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
   private static final long MINUTES_MAX = 12 * 60;
 
+  // A level outside these limits is a typing error, and must not be read out to a pilot.
+  private static final long LEVEL_MIN_FEET = 1_000;
+  private static final long LEVEL_MAX_FEET = 75_000;
+
   /** A leg is not divided this near to its ends. */
   private static final long PART_MIN_US = 10 * SECOND_US;
 
@@ -74,6 +79,7 @@ final class SortieChange {
   private final SortieSteps edited;
   private final List<Step> steps;
   private Sortie flown;
+  private boolean expectsOtherLevel;
   private @Nullable Heights newLevel;
   private Sentence assumption = Sentence.EMPTY;
 
@@ -112,7 +118,24 @@ final class SortieChange {
     return assumption;
   }
 
-  Result apply() {
+  /**
+   * Returns whether the aircraft is in a stay or a stop, or has just left one that is not its last
+   * leg.
+   */
+  boolean hasStayToLeave() {
+    return findStay(FlightDelay.DELAY_MAX_US)
+        .filter(it -> endOfStay(it) < steps.size() - 1)
+        .isPresent();
+  }
+
+  /**
+   * Applies the change.
+   *
+   * @param expectsOtherLevel whether the pilot has been given a level for later, so that a
+   *     diversion has to name the level that it keeps
+   */
+  Result apply(boolean expectsOtherLevel) {
+    this.expectsOtherLevel = expectsOtherLevel;
     return switch (request.change()) {
       case LEVEL -> changeLevel();
       case STAY -> stayLonger();
@@ -329,8 +352,8 @@ final class SortieChange {
     return result(
         next,
         ChangeOfPlan.turningCircle(from, reachMm, knots),
-        hasLevel ? level : "",
-        directionOf(next, first),
+        hasLevel || (expectsOtherLevel && request.change() == FlightChange.DIVERT) ? level : "",
+        hasLevel ? directionOf(next, first) : 0,
         place,
         null);
   }
@@ -439,8 +462,19 @@ final class SortieChange {
       throw new BadInput("change.level");
     }
     // An error that is found here is not attributed to a point of the route.
-    List<String> limits = SortieText.limitsOf(level);
-    var _ = limits.stream().map(each -> bands.input().height(each)).toList();
+    List<Heights> limits =
+        SortieText.limitsOf(level).stream()
+            .map(each -> bands.input().height(each))
+            .map(each -> new Heights(each.datum(), each.value(), each.value()))
+            .toList();
+    Heights upper = limits.getLast();
+    if (upper.datum() == limits.getFirst().datum() && upper.ceiling() < limits.getFirst().floor()) {
+      throw new BadInput("change.level.order");
+    }
+    if (upper.ceilingFeet() > LEVEL_MAX_FEET
+        || (upper.datum() == Datum.STANDARD_PRESSURE && upper.ceilingFeet() < LEVEL_MIN_FEET)) {
+      throw new BadInput("change.level.range");
+    }
     return level;
   }
 

@@ -9,7 +9,10 @@ import hotline.api.input.SortieText.Row;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Kind;
+import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
+import hotline.flight.Timing;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.text.Sentence;
@@ -18,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The legs of a sortie in a form that can be edited, and read again as if an officer had entered
@@ -25,6 +29,8 @@ import java.util.Objects;
  * text. This class is not thread-safe.
  */
 final class SortieSteps {
+  private static final long SECOND_US = 1_000_000;
+
   /**
    * One leg.
    *
@@ -108,6 +114,32 @@ final class SortieSteps {
         Micros.toInstant(startUs).toString(),
         null,
         null);
+  }
+
+  /**
+   * Returns a route that covers every delay of a timing. It is shifted to the middle of that range,
+   * and has a wider margin of time. The result is empty if a time would be out of range.
+   *
+   * @throws BadInput if a sortie cannot have that margin
+   */
+  static Optional<FlownRoute> covering(
+      FlownRoute route, Timing timing, BandReader bands, Terms terms) {
+    long halfUs = SECOND_US * Math.ceilDiv(timing.latestUs() - timing.earliestUs(), 2 * SECOND_US);
+    return route
+        .shifted(timing.earliestUs() + halfUs)
+        .map(shifted -> {
+          Sortie sortie = shifted.sortie();
+          if (halfUs == 0) {
+            return shifted;
+          }
+          if (sortie == null) {
+            return FlownRoute.of(FlightDelay.widened(shifted.volumes(), halfUs));
+          }
+          var steps = new SortieSteps(sortie, bands.input());
+          steps.options.put(Item.MARGIN, format(sortie.assumptions().timeMarginUs() + halfUs));
+          return FlownRoute.of(steps.build(bands, terms))
+              .followedBy(FlightDelay.widened(shifted.appended(), halfUs));
+        });
   }
 
   static String format(long us) {

@@ -5,8 +5,7 @@ import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
 import hotline.flight.Departure;
-import hotline.flight.FlightDelay;
-import hotline.flight.FlownRoute;
+import hotline.flight.life.FlightFact;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
@@ -14,15 +13,11 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
-import hotline.node.own.TakeOffStore.AcceptedTakeOff;
 import hotline.node.service.common.SigningContext;
-import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,19 +27,13 @@ public final class TakeOffAmendments {
   private final PrivateStore store;
   private final NoticeService notices;
   private final PlanningService planning;
-  private final TakeOffList list;
 
   public TakeOffAmendments(
-      SigningContext context,
-      PrivateStore store,
-      NoticeService notices,
-      PlanningService planning,
-      TakeOffList list) {
+      SigningContext context, PrivateStore store, NoticeService notices, PlanningService planning) {
     this.context = context;
     this.store = store;
     this.notices = notices;
     this.planning = planning;
-    this.list = list;
   }
 
   /** Returns what other parties could object to in an amendment for an option. */
@@ -74,29 +63,25 @@ public final class TakeOffAmendments {
       Notice flight, Departure departure, Departure.Option option, long waitUs, Terms terms) {
     boolean activates = waitUs == 0 && !departure.airspace().isBroad();
     if (activates && !option.amends()) {
-      return activate(flight.versionRef(), option);
+      return activate(flight, option);
     }
     NoticeRef next = option.amends() ? PlanningService.nextVersionRef(flight) : flight.versionRef();
-    Optional<AcceptedTakeOff> earlier = store.takeOffs().find(flight.entity());
+    long nowUs = Micros.fromInstant(context.clock().instant());
     try {
-      // This is stored first, so that a crash cannot leave an amendment without its item.
-      store
-          .takeOffs()
-          .put(
-              flight.entity(), new AcceptedTakeOff(next.version(), option.takeOffUs(), waitUs > 0));
       Reply reply =
-          option.amends()
-              ? amend(flight, option, waitUs, terms)
-              : shiftLocally(next, departure, option);
-      if (!reply.done() && earlier.isPresent()) {
-        store.takeOffs().put(flight.entity(), earlier.get());
-      } else if (!reply.done()) {
-        store.takeOffs().remove(flight.entity());
-      }
-      if (reply.done()
-          && (waitUs > 0 ? notices.takeOffTimes().find(flight).isPresent() : !activates)) {
-        OptionalLong atUs = waitUs > 0 ? OptionalLong.empty() : OptionalLong.of(option.takeOffUs());
-        notices.takeOffTimes().state(flight.entity(), option.airspace().flown(), atUs);
+          notices
+              .lives()
+              .applyAndSign(
+                  flight.entity(),
+                  waitUs > 0
+                      ? new FlightFact.WaitAccepted(nowUs, next.version(), option.takeOffUs())
+                      : new FlightFact.ReleaseAccepted(nowUs, next.version(), option.takeOffUs()),
+                  () ->
+                      option.amends()
+                          ? amend(flight, option, waitUs, terms)
+                          : shiftLocally(next, departure, option));
+      if (reply.done() && waitUs == 0 && !activates) {
+        notices.lives().apply(flight.entity(), takeOffOf(option));
       }
       return reply;
     } catch (IOException e) {
@@ -140,46 +125,26 @@ public final class TakeOffAmendments {
         context.statements()::submit);
   }
 
-  /** Stores the take-off of an exact flight, and activates the given version. */
-  public Reply activate(NoticeRef flight, Departure.Option option) {
+  /**
+   * Stores the take-off of an exact flight, and activates it unless the record has it as flying.
+   */
+  public Reply activate(Notice flight, Departure.Option option) {
     try {
-      notices
-          .takeOffTimes()
-          .state(flight.entity(), option.airspace().flown(), OptionalLong.of(option.takeOffUs()));
+      notices.lives().apply(flight.entity(), takeOffOf(option));
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }
-    return notices.submit(
-        new NoticeBody.ChangeState(flight.entity(), flight.version(), NoticeState.ACTIVATED));
+    return flight.state() == NoticeState.ACCEPTED
+        ? notices.submit(
+            new NoticeBody.ChangeState(flight.entity(), flight.version(), NoticeState.ACTIVATED))
+        : Reply.ok(Sentence.of("take-off.corrected", Micros.toInstant(option.takeOffUs())));
   }
 
-  /** Corrects or retracts the time at which a flight has taken off. */
-  public Reply correct(Notice flight, NoticeRequest.CorrectTakeOff request) {
-    FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
-    if (route.volumes().isEmpty()) {
-      return Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing"));
-    }
-    String name = list.nameOf(flight.entity());
-    try {
-      if (request.at() == null) {
-        notices.takeOffTimes().state(flight.entity(), route, OptionalLong.empty());
-        store.takeOffs().remove(flight.entity());
-        return Reply.ok(Sentence.of("take-off.retracted", name));
-      }
-      long atUs = context.inputReader().pastUs(request.at());
-      if (Math.abs(atUs - route.startUs()) > FlightDelay.DELAY_MAX_US) {
-        return Reply.refused(
-            RefusalCodes.NOT_UNDERSTOOD,
-            Sentence.of("take-off.impossible-time", Micros.toInstant(route.startUs())));
-      }
-      notices.takeOffTimes().state(flight.entity(), route, OptionalLong.of(atUs));
-      return Reply.ok(Sentence.of("take-off.stored", Micros.toInstant(atUs)));
-    } catch (BadInput input) {
-      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, input.sentence());
-    } catch (IOException e) {
-      return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
-    } finally {
-      list.removeAnswer(flight.versionRef());
-    }
+  private FlightFact takeOffOf(Departure.Option option) {
+    return new FlightFact.TookOff(
+        Micros.fromInstant(context.clock().instant()),
+        option.takeOffUs(),
+        option.airspace().flown().origin(),
+        true);
   }
 }

@@ -2,10 +2,12 @@ package hotline.node.service.notice;
 
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.TakeOffApi.TakeOffResult;
-import hotline.api.view.EnteredFlight;
+import hotline.api.request.NoticeRequest;
 import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
+import hotline.flight.FlownFlight;
+import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
@@ -19,24 +21,22 @@ import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.own.FlightChangeStore;
 import hotline.node.own.PrivateStore;
-import hotline.node.own.TakeOffStore.AcceptedTakeOff;
 import hotline.node.service.common.SigningContext;
+import hotline.node.service.life.FlightLives;
 import hotline.record.cbor.Decoded;
-import hotline.safetynet.flight.Strips;
-import hotline.safetynet.picture.TrafficPicture;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,14 +53,23 @@ public final class TakeOffList implements TakeOffApi {
   /** How long a change in flight may wait for the record before the officer has to act. */
   private static final long RECORDING_MAX_US = 10_000_000;
 
-  /** An answer, with the stage in which it is listed. */
-  private record Shown(TakeOffAnswer answer, TakeOffStage stage) {}
+  /**
+   * An answer, with the stage in which it is listed.
+   *
+   * @param request the change in flight that was checked, or null for a take-off
+   * @param changed the flight as it would be if that change were made at the time of the check
+   */
+  public record Shown(
+      TakeOffAnswer answer,
+      TakeOffStage stage,
+      NoticeRequest.@Nullable ChangeInFlight request,
+      @Nullable FlownFlight changed) {}
 
   private final SigningContext context;
   private final ChangeCounter changes;
   private final PrivateStore store;
   private final NoticeService notices;
-  private final Supplier<TrafficPicture> traffic;
+  private final FlightLives lives;
   private final Map<NoticeRef, Shown> answers = new ConcurrentHashMap<>();
   private final Map<NoticeRef, Boolean> isReservationByFlight =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
@@ -69,26 +78,22 @@ public final class TakeOffList implements TakeOffApi {
   private final Set<EntityId> beingActivated = ConcurrentHashMap.newKeySet();
 
   public TakeOffList(
-      SigningContext context,
-      ChangeCounter changes,
-      PrivateStore store,
-      NoticeService notices,
-      Supplier<TrafficPicture> traffic) {
+      SigningContext context, ChangeCounter changes, PrivateStore store, NoticeService notices) {
     this.context = context;
     this.changes = changes;
     this.store = store;
     this.notices = notices;
-    this.traffic = traffic;
+    lives = notices.lives();
   }
 
   /** Shows an answer on every screen, in place of any earlier one for the flight. */
   public void show(NoticeRef flight, TakeOffAnswer answer) {
-    show(flight, answer, TakeOffStage.CHECKED);
+    show(flight, new Shown(answer, TakeOffStage.CHECKED, null, null));
   }
 
-  private void show(NoticeRef flight, TakeOffAnswer answer, TakeOffStage stage) {
+  private void show(NoticeRef flight, Shown shown) {
     answers.values().removeIf(each -> !isRecent(each.answer));
-    answers.put(flight, new Shown(answer, stage));
+    answers.put(flight, shown);
     changes.increment();
   }
 
@@ -96,21 +101,16 @@ public final class TakeOffList implements TakeOffApi {
    * Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound.
    */
   public void showUnexpected(NoticeRef flight, TakeOffAnswer answer) {
-    show(flight, answer, TakeOffStage.NOT_ACTIVATED);
+    show(flight, new Shown(answer, TakeOffStage.NOT_ACTIVATED, null, null));
   }
 
   /** Works like {@link #show} for the answer about a change in flight. */
-  public void showChange(NoticeRef flight, TakeOffAnswer answer) {
-    show(flight, answer, TakeOffStage.CHANGE_CHECKED);
-  }
-
-  /**
-   * Returns whether a flight can be checked for its first take-off, and is not known to have left.
-   */
-  public boolean mayBeOnFirstGround(Notice flight) {
-    return context.terms().flatMap(terms -> departureOf(flight, terms)).isPresent()
-        && notices.takeOffTimes().find(flight).isEmpty()
-        && !findFlown().contains(flight.entity().hex());
+  public void showChange(
+      NoticeRef flight,
+      TakeOffAnswer answer,
+      NoticeRequest.ChangeInFlight request,
+      FlownFlight changed) {
+    show(flight, new Shown(answer, TakeOffStage.CHANGE_CHECKED, request, changed));
   }
 
   /**
@@ -125,7 +125,7 @@ public final class TakeOffList implements TakeOffApi {
 
   /** Removes an answer that only says that the flight is being checked. */
   public void removeIfChecking(NoticeRef flight) {
-    if (recentAnswer(flight).filter(each -> each.result() == TakeOffResult.CHECKING).isPresent()) {
+    if (recent(flight).filter(each -> each.answer.result() == TakeOffResult.CHECKING).isPresent()) {
       removeAnswer(flight);
     }
   }
@@ -135,11 +135,8 @@ public final class TakeOffList implements TakeOffApi {
     changes.increment();
   }
 
-  public Optional<TakeOffAnswer> recentAnswer(NoticeRef flight) {
-    return recent(flight).map(Shown::answer);
-  }
-
-  private Optional<Shown> recent(NoticeRef flight) {
+  /** Returns the answer that is shown for a flight. */
+  public Optional<Shown> recent(NoticeRef flight) {
     return Optional.ofNullable(answers.get(flight)).filter(each -> isRecent(each.answer));
   }
 
@@ -154,29 +151,27 @@ public final class TakeOffList implements TakeOffApi {
   }
 
   /**
-   * Returns a flight as a departure. The result is empty if its route is lost, or if it has been
-   * reported as flying. A broad flight is activated with its blocks, so that does not count.
+   * Returns a flight as a departure. The result is empty if its route is lost, or if the record and
+   * its phase agree that it has left. A broad flight is activated with its blocks, so that does not
+   * count.
    */
-  public Optional<Departure> departureOf(Notice flight, Terms terms) {
+  public Optional<Departure> departureOf(Notice flight) {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
-    boolean mayBeOnGround =
-        flight.state() == NoticeState.ACCEPTED
-            || (flight.state() == NoticeState.ACTIVATED && airspace.isBroad());
-    if (!mayBeOnGround || airspace.declared().isEmpty() || airspace.hasLostRoute()) {
-      return Optional.empty();
-    }
-    long nowUs = Micros.fromInstant(context.clock().instant());
-    Departure departure = Departure.of(airspace, nowUs);
-    // A route with a band of levels has no path, and its first volume begins with the buffer.
-    boolean isBand =
-        airspace.flown().sortie() == null
-            && airspace.flown().volumes().getFirst().path() == null
-            && notices
-                .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
-                .filter(EnteredFlight::isRoute)
-                .isPresent();
-    long bufferUs = isBand ? terms.separation().bufferTimeUs() : 0;
-    return Optional.of(new Departure(airspace, departure.plannedUs() + bufferUs, nowUs));
+    boolean hasLeft =
+        switch (lives.phaseOf(flight)) {
+          case FlightPhase.OnGround _, FlightPhase.Releasing _, FlightPhase.MayBeAirborne _ ->
+              false;
+          case FlightPhase.Airborne _, FlightPhase.Landed _ ->
+              flight.state().isDeviating()
+                  || (flight.state() != NoticeState.ACCEPTED && !airspace.isBroad());
+        };
+    return hasLeft || airspace.declared().isEmpty() || airspace.hasLostRoute()
+        ? Optional.empty()
+        : Optional.of(
+            new Departure(
+                airspace,
+                lives.plannedUs(flight, airspace),
+                Micros.fromInstant(context.clock().instant())));
   }
 
   @Override
@@ -210,7 +205,7 @@ public final class TakeOffList implements TakeOffApi {
     return notices
         .findLiveNotice(id)
         .filter(this::isOwn)
-        .flatMap(notices.takeOffTimes()::find)
+        .flatMap(lives::takeOffOf)
         .map(TakenOff::new);
   }
 
@@ -224,7 +219,7 @@ public final class TakeOffList implements TakeOffApi {
         || store.flightChanges().of(flight.entity()).version() > flight.version()
         || (nowUs < flight.endUs() + FlightDelay.DELAY_MAX_US
             && ((flight.state() == NoticeState.ACCEPTED && flight.startUs() <= nowUs)
-                || store.takeOffs().find(flight.entity()).isPresent()));
+                || lives.lifeOf(flight.entity()).press() != null));
   }
 
   private Set<EntityId> findActivating() {
@@ -241,107 +236,88 @@ public final class TakeOffList implements TakeOffApi {
 
   private List<TakeOff> describe(List<Notice> flights, Set<EntityId> activating) {
     Terms terms = context.terms().orElse(null);
-    if (terms == null || flights.isEmpty()) {
+    if (terms == null) {
       return List.of();
     }
-    Set<String> flown = findFlown();
-    return flights.stream()
-        .filter(
-            each -> !activating.contains(each.entity()) || answers.containsKey(each.versionRef()))
-        .flatMap(flight ->
-            describeChange(flight)
-                .or(() ->
-                    departureOf(flight, terms)
-                        .map(each ->
-                            toView(flight, each, flown.contains(flight.entity().hex()), terms)))
-                .stream())
-        .toList();
+    List<TakeOff> entries = new ArrayList<>();
+    for (Notice flight : flights) {
+      Shown shown = recent(flight.versionRef()).orElse(null);
+      if (shown != null && shown.request != null) {
+        entries.add(toView(flight, shown.answer.checked(), shown.stage, shown.answer));
+      } else if (shown != null || !activating.contains(flight.entity())) {
+        departureOf(flight)
+            .flatMap(it -> describeDeparture(flight, it, shown, terms))
+            .ifPresent(entries::add);
+      }
+      // A further check does not declare an earlier change, so this entry stays beside its answer.
+      FlightChangeStore.Changes made = store.flightChanges().of(flight.entity());
+      if (made.version() > flight.version()
+          && Math.abs(Micros.fromInstant(context.clock().instant()) - made.madeUs())
+              > RECORDING_MAX_US) {
+        entries.add(
+            toView(
+                flight, Micros.toInstant(made.madeUs()), TakeOffStage.CHANGE_NOT_RECORDED, null));
+      }
+    }
+    return entries;
   }
 
-  /**
-   * Returns the entry of a change in flight that has just been checked, or that is not recorded.
-   */
-  private Optional<TakeOff> describeChange(Notice flight) {
-    FlightChangeStore.Changes made = store.flightChanges().of(flight.entity());
-    boolean isOverdue =
-        made.version() > flight.version()
-            && Math.abs(Micros.fromInstant(context.clock().instant()) - made.madeUs())
-                > RECORDING_MAX_US;
-    TakeOffAnswer answer =
-        recent(flight.versionRef())
-            .filter(it -> it.stage == TakeOffStage.CHANGE_CHECKED)
-            .map(Shown::answer)
-            .orElse(null);
-    return answer == null && !isOverdue
-        ? Optional.empty()
-        : Optional.of(
-            new TakeOff(
-                flight.entity().hex(),
-                nameOf(flight.entity()),
-                Math.toIntExact(flight.version()),
-                notices.ownAirspace(flight.versionRef()).isBroad(),
-                answer == null ? Micros.toInstant(made.madeUs()) : answer.checked(),
-                answer == null ? TakeOffStage.CHANGE_NOT_RECORDED : TakeOffStage.CHANGE_CHECKED,
-                answer));
-  }
-
-  /** Returns the ids of the flights whose aircraft a track has shown in the air. */
-  private Set<String> findFlown() {
-    return traffic.get().flights().strips().all().stream()
-        .map(Strips.Followed::strip)
-        .flatMap(each ->
-            Stream.concat(
-                each.flown().stream(),
-                Stream.ofNullable(each.state().mayBeFlying() ? each.flight() : null)))
-        .collect(Collectors.toSet());
-  }
-
-  private @Nullable TakeOff toView(
-      Notice flight, Departure departure, boolean hasFlown, Terms terms) {
-    TakeOffStage stage = stageOf(flight, departure, hasFlown, terms);
+  private Optional<TakeOff> describeDeparture(
+      Notice flight, Departure departure, @Nullable Shown shown, Terms terms) {
+    Instant planned = Micros.toInstant(departure.plannedUs());
+    TakeOffStage stage = stageOf(flight, departure, terms);
     // A reminder replaces an answer that was given while the flight was still waiting.
-    Shown shown = stage == TakeOffStage.DUE ? null : recent(flight.versionRef()).orElse(null);
-    TakeOffAnswer answer = shown == null ? null : shown.answer;
-    stage = shown == null ? stage : shown.stage;
-    return stage == null
-        ? null
-        : new TakeOff(
-            flight.entity().hex(),
-            nameOf(flight.entity()),
-            Math.toIntExact(flight.version()),
-            departure.airspace().isBroad(),
-            Micros.toInstant(departure.plannedUs()),
-            stage,
-            answer);
+    return shown != null && stage != TakeOffStage.DUE
+        ? Optional.of(toView(flight, planned, shown.stage, shown.answer))
+        : Optional.ofNullable(stage).map(it -> toView(flight, planned, it, null));
   }
 
-  private @Nullable TakeOffStage stageOf(
-      Notice flight, Departure departure, boolean hasFlown, Terms terms) {
+  private TakeOff toView(
+      Notice flight, Instant planned, TakeOffStage stage, @Nullable TakeOffAnswer answer) {
+    return new TakeOff(
+        flight.entity().hex(),
+        nameOf(flight.entity()),
+        Math.toIntExact(flight.version()),
+        notices.ownAirspace(flight.versionRef()).isBroad(),
+        planned,
+        stage,
+        answer);
+  }
+
+  private @Nullable TakeOffStage stageOf(Notice flight, Departure departure, Terms terms) {
     long delayUs = departure.nowUs() - departure.plannedUs();
     if (delayUs > FlightDelay.DELAY_MAX_US && departure.nowUs() >= flight.endUs()) {
       return null;
     }
-    AcceptedTakeOff accepted =
-        store
-            .takeOffs()
-            .find(flight.entity())
-            .filter(each -> each.takeOffUs() == departure.plannedUs())
-            .orElse(null);
-    boolean isBroad = departure.airspace().isBroad();
-    if (accepted != null && !accepted.waits() && accepted.version() == flight.version()) {
-      return isBroad ? null : TakeOffStage.NOT_ACTIVATED;
-    }
-    if (hasFlown) {
-      return null;
-    }
-    if (accepted != null && accepted.waits()) {
-      return delayUs < 0 ? TakeOffStage.WAITING : TakeOffStage.DUE;
-    }
-    // A broad flight that is not activated is listed when its blocks begin, and not at the time of
-    // its route, because an activation at that time would reveal it.
+    boolean lacksActivation =
+        flight.state() == NoticeState.ACCEPTED && !departure.airspace().isBroad();
+    return switch (lives.phaseOf(flight)) {
+      case FlightPhase.OnGround(OptionalLong waitUntilUs) when waitUntilUs.isPresent() ->
+          delayUs < 0 ? TakeOffStage.WAITING : TakeOffStage.DUE;
+      case FlightPhase.OnGround _ -> missedStage(flight, departure, terms);
+      case FlightPhase.Releasing _ ->
+          lacksActivation ? TakeOffStage.NOT_ACTIVATED : TakeOffStage.DUE;
+      case FlightPhase.MayBeAirborne(FlightPhase.Doubt doubt) ->
+          lacksActivation
+                  && (doubt == FlightPhase.Doubt.DATA_LOST || doubt == FlightPhase.Doubt.RETRACTED)
+              ? missedStage(flight, departure, terms)
+              : null;
+      // The strip offers the activation of an aircraft that only a track shows.
+      case FlightPhase.Airborne _, FlightPhase.Landed _ ->
+          lacksActivation && lives.takeOffOf(flight).isPresent()
+              ? TakeOffStage.NOT_ACTIVATED
+              : null;
+    };
+  }
+
+  /**
+   * A broad flight that is not activated is listed when its blocks begin, and not at the time of
+   * its route, because an activation at that time would reveal it.
+   */
+  private @Nullable TakeOffStage missedStage(Notice flight, Departure departure, Terms terms) {
     boolean isMissed =
-        !isBroad
-            && delayUs > terms.separation().bufferTimeUs()
+        !departure.airspace().isBroad()
+            && departure.nowUs() - departure.plannedUs() > terms.separation().bufferTimeUs()
             && flight.saidUs() < flight.endUs()
             && !isReservationByFlight.computeIfAbsent(flight.versionRef(), this::isReservation);
     return isMissed ? TakeOffStage.MISSED : null;

@@ -29,6 +29,7 @@ import hotline.node.details.DetailExchange;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.life.Activations;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.text.Sentence;
@@ -84,7 +85,7 @@ public final class TrafficCollector {
     this.context = context;
     this.store = store;
     this.exchange = exchange;
-    activations = notices.takeOffTimes().activations();
+    activations = notices.lives().activations();
     this.flown = flown;
   }
 
@@ -231,7 +232,6 @@ public final class TrafficCollector {
                 .filter(each ->
                     each.state() != NoticeState.ACCEPTED && each.mode() == context.config().mode())
                 .filter(each -> !each.party().equals(context.party()))
-                .filter(each -> each.endUs() + FlightDelay.DELAY_MAX_US > nowUs)
                 .toList());
     List<Retimed> found = new ArrayList<>();
     for (Notice each : flying) {

@@ -18,21 +18,22 @@ public final class UntoldChanges {
 
   /**
    * Returns a flight's changes without the instructions that a later amendment has replaced. That
-   * amendment has an instruction of its own.
+   * amendment has an instruction of its own, which does not cancel what the pilot has been told.
    */
-  public static Changes stillValid(Changes made, Notice flight, NoticeService notices) {
-    if (made.untold().isEmpty() || flight.version() <= made.version()) {
+  public static Changes stillValid(Changes made, Notice flight, NoticeService notices, long nowUs) {
+    if ((made.untold().isEmpty() && !made.hasInstructionAfter(nowUs))
+        || flight.version() <= made.version()) {
       return made;
     }
     List<Leg> before = legsOf(new NoticeRef(flight.entity(), made.version()), notices);
     List<Leg> after = legsOf(flight.versionRef(), notices);
-    return new Changes(
-        made.count(),
-        made.version(),
-        made.madeUs(),
+    List<Instruction> untold =
         made.untold().stream()
             .flatMap(each -> remainderAfterAmendment(each, before, after).stream())
-            .toList());
+            .toList();
+    return new Changes(
+            made.count(), made.version(), made.madeUs(), untold, made.told(), made.cancelled())
+        .withToldRevised(each -> remainderAfterAmendment(each, before, after), nowUs);
   }
 
   private static List<Leg> legsOf(NoticeRef version, NoticeService notices) {

@@ -1,7 +1,5 @@
 package hotline.node.service.plan;
 
-import hotline.api.RefusalCodes;
-import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
@@ -12,9 +10,8 @@ import hotline.api.request.TakeOffChoice;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.own.FlightChangeStore;
 import hotline.node.service.guidance.ChangePhrases;
-import hotline.node.service.notice.AmendmentTurns;
-import hotline.node.service.notice.AmendmentTurns.Turn;
 import hotline.node.service.notice.ArrangedFlights;
 import hotline.node.service.notice.ArrangedFlights.Binding;
 import hotline.node.service.notice.DeclaredExtents;
@@ -32,12 +29,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a change of a sortie that is flying, and makes it when an officer accepts an option. The
- * answers are those of {@link TakeOffService}, but a change is never refused for a conflict that
- * the officer has been shown. This class is thread-safe.
+ * The {@link Clearance} of a change of a sortie that is flying. The answers are those of {@link
+ * TakeOffService}, but a change is never refused for a conflict that the officer has been shown.
+ * This class is thread-safe.
  */
 public final class ChangeService {
   private static final long MINUTE_US = 60_000_000;
@@ -48,11 +44,10 @@ public final class ChangeService {
 
   private final TrafficSurvey.Factory node;
   private final TakeOffService takeOffs;
-  private final PlanningService planning;
+
   private final InFlightAmendments amendments;
   private final TakeOffList list;
   private final Supplier<List<Sentence>> blindSpots;
-  private final CheckedChanges checked;
 
   /**
    * Creates the service.
@@ -68,52 +63,36 @@ public final class ChangeService {
       Supplier<List<Sentence>> blindSpots) {
     node = advisor.surveyFactory();
     this.takeOffs = takeOffs;
-    this.planning = planning;
+
     amendments =
         new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
     this.list = list;
-    checked = advisor.checkedChanges;
+
     this.blindSpots = blindSpots;
   }
 
-  /**
-   * Checks a sortie that is about to leave a stay or a stop, and any other flight for its take-off.
-   */
-  public Reply check(NoticeRequest.Ready request) {
-    var leave = new NoticeRequest.ChangeInFlight(request.entity(), FlightChange.LEAVE);
-    try {
-      Notice flight = takeOffs.findOwn(request.entity());
-      long nowUs = nowUs();
-      if (list.mayBeOnFirstGround(flight)
-          || amendments.optionAt(flight, leave, nowUs, nowUs, node.terms()).instruction() == null) {
-        return takeOffs.check(request);
+  boolean hasStayToLeave(Notice flight) {
+    return amendments.hasStayToLeave(flight, nowUs(), node.terms());
+  }
+
+  Clearance clearanceOf(NoticeRequest.ChangeInFlight request) {
+    return new Clearance() {
+      @Override
+      public TakeOffAnswer check(Notice flight) {
+        return answer(flight, request);
       }
-    } catch (RefusedException | BadInput _) {
-      return takeOffs.check(request);
-    }
-    return check(leave);
-  }
 
-  /** Checks a change, lists the answer, and returns it in words. */
-  public Reply check(NoticeRequest.ChangeInFlight request) {
-    return refusing(
-        () -> TakeOffService.toReply(answer(takeOffs.findOwn(request.entity()), request)));
-  }
+      @Override
+      public Optional<Supplier<Reply>> confirm(
+          Notice flight, TakeOffAnswer shown, TakeOffOption chosen) {
+        return confirmChange(flight, request, shown, chosen);
+      }
 
-  private static Reply refusing(Supplier<Reply> action) {
-    try {
-      return action.get();
-    } catch (RefusedException refused) {
-      return refused.reply();
-    } catch (BadInput input) {
-      return Reply.refused(RefusalCodes.NOT_UNDERSTOOD, input.sentence());
-    } catch (IllegalArgumentException e) {
-      return Reply.refused(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
-    }
-  }
-
-  private NoticeRequest.@Nullable ChangeInFlight requestOf(TakeOffAnswer answer) {
-    return checked.find(answer.id()).map(CheckedChanges.Checked::request).orElse(null);
+      @Override
+      public boolean mayQueue() {
+        return true;
+      }
+    };
   }
 
   private long nowUs() {
@@ -181,8 +160,7 @@ public final class ChangeService {
             reasons,
             List.copyOf(cautions),
             options);
-    checked.add(answer.id(), new CheckedChanges.Checked(request, check.flownOn(now)));
-    list.showChange(flight.versionRef(), answer);
+    list.showChange(flight.versionRef(), answer, request, check.flownOn(now));
     return answer;
   }
 
@@ -193,6 +171,15 @@ public final class ChangeService {
   private List<Sentence> cautionsFor(
       Notice flight, Option option, ChangeCheck.Result result, Sentence words) {
     List<Sentence> cautions = new ArrayList<>(amendments.cautionsFor(flight, option, node.terms()));
+    FlightChangeStore.Changes phrase = amendments.changesAfter(flight, option);
+    if (!phrase.cancelled().isEmpty()) {
+      List<Sentence> told = phrase.cancelled().stream().map(ChangePhrases::summarise).toList();
+      cautions.add(
+          Sentence.of(
+              "change.caution.cancels",
+              Sentence.join(", ", told),
+              ChangePhrases.summarise(phrase)));
+    }
     if (option.amends() && option.airspace().isBroad()) {
       cautions.add(Sentence.of("change.caution.reveals", words));
     }
@@ -238,28 +225,11 @@ public final class ChangeService {
     return Optional.empty();
   }
 
-  /** Accepts an option of a change, or else of a take-off. */
-  public Reply accept(NoticeRequest.AcceptTakeOff request) {
-    return refusing(() -> {
-      TakeOffAnswer shown =
-          list.recentAnswer(takeOffs.findOwn(request.entity()).versionRef()).orElse(null);
-      NoticeRequest.ChangeInFlight change = shown == null ? null : requestOf(shown);
-      return shown == null || change == null
-          ? takeOffs.accept(request)
-          : planning
-              .turns()
-              .moveNotice(
-                  request.entity(), null, (flight, turn) -> accept(flight, change, request, turn));
-    });
-  }
-
-  private Reply accept(
+  private Optional<Supplier<Reply>> confirmChange(
       Notice flight,
       NoticeRequest.ChangeInFlight change,
-      NoticeRequest.AcceptTakeOff request,
-      Turn turn) {
-    TakeOffAnswer shown = takeOffs.shownAnswer(flight, request);
-    TakeOffOption chosen = TakeOffService.chosenOption(shown, request);
+      TakeOffAnswer shown,
+      TakeOffOption chosen) {
     Terms terms = node.terms();
     long nowUs = nowUs();
     boolean waits = chosen.choice() == TakeOffChoice.WAIT;
@@ -267,24 +237,16 @@ public final class ChangeService {
     Option option = amendments.optionAt(flight, change, nowUs, atUs, terms);
     var check = new ChangeCheck(node, flight, blindSpots.get());
     boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
-    if (!change.equals(requestOf(shown))
-        || (option.amends() && !chosen.amends() && option.airspace().isBroad())
+    if ((option.amends() && !chosen.amends() && option.airspace().isBroad())
         || !shown.cautions().containsAll(check.describeEndings(option))
         || (wasShownFree
             && !(check.enquireAndCheck(option).isFree()
                 && shown
                     .cautions()
                     .containsAll(node.dangers().cautionsFor(check.declaredOn(option), terms))))) {
-      var _ = answer(flight, change);
-      return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
+      return Optional.empty();
     }
-    return turn.submit(() -> {
-      Reply reply = apply(flight, option, check.arrangementsEndedBy(option), terms);
-      if (!AmendmentTurns.isRefusedAsStale(reply)) {
-        list.removeAnswer(flight.versionRef());
-      }
-      return reply;
-    });
+    return Optional.of(() -> apply(flight, option, check.arrangementsEndedBy(option), terms));
   }
 
   /**

@@ -102,7 +102,7 @@ final class EnquiryClient {
   List<Extents> extentsReachableByMoves(MovableFlight flight, MoveLimits limits, Terms terms) {
     Displacement offset = flight.offset();
     boolean canChangeLevel = !flight.locks().level();
-    boolean canChangeTime = !flight.locks().time() && !flight.isActivated();
+    boolean canChangeTime = !flight.locks().time() && !flight.isReportedAirborne();
     long levelChangeFt = canChangeLevel ? Math.max(limits.limitFeet(), Math.abs(offset.feet())) : 0;
     List<ExactVolume> centre =
         PlannerFlights.centreOfReach(

@@ -99,7 +99,6 @@ public final class FlightAdvisor {
       Optional<AllocatedMoves.LastResort> lastResort,
       List<Sentence> cautions) {}
 
-  final CheckedChanges checkedChanges = new CheckedChanges();
   private final TrafficSurvey.Factory surveyFactory;
 
   FlightAdvisor(TrafficSurvey.Factory surveyFactory) {
@@ -150,7 +149,7 @@ public final class FlightAdvisor {
             entered,
             awaitsPermission(replaced, entered),
             Micros.fromInstant(surveyFactory.context().clock().instant()),
-            replaced != null && surveyFactory.flown().isAirborne(replaced));
+            replaced != null && surveyFactory.flown().phaseOf(replaced).mayHaveLeft());
     survey.addFlightRetryingOnRateLimit(flight);
     List<FoundConflict> conflicts =
         KnownVolumes.of(survey.otherPartyVolumes(), survey.terms())

@@ -67,7 +67,7 @@ record MovableFlight(
           store.enteredFlights().findRequest(notice.versionRef()).orElse(null),
           store.enteredFlights().awaitsPermission(notice.versionRef()),
           Micros.fromInstant(node.context().clock().instant()),
-          node.flown().isAirborne(notice));
+          node.flown().phaseOf(notice).mayHaveLeft());
     } catch (IOException e) {
       throw diskFailureException(e);
     }
@@ -116,6 +116,13 @@ record MovableFlight(
    */
   boolean isActivated() {
     return notice != null && notice.state() != NoticeState.ACCEPTED;
+  }
+
+  /**
+   * Returns whether the record says that the flight has left, and no officer has corrected that.
+   */
+  boolean isReportedAirborne() {
+    return isActivated() && (isAirborne || airspace().isBroad());
   }
 
   /** Returns the locks that apply to the moves that the node proposes. */

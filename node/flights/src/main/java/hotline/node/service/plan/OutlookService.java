@@ -29,6 +29,7 @@ import hotline.node.service.notice.LinkedFlights;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.SortieViews;
+import hotline.node.service.notice.TakeOffList;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;
@@ -58,16 +59,16 @@ public final class OutlookService implements OutlookApi {
   private final SigningContext context;
   private final NoticeService notices;
   private final ConflictTracker conflictTracker;
-  private final CheckedChanges checkedChanges;
+  private final TakeOffList answers;
   private final PlanningService planning;
 
-  public OutlookService(PlanService planner, NoticeService notices, PlanningService planning) {
+  public OutlookService(PlanService planner, NoticeService notices, PlanningService planning, TakeOffList answers) {
     this.notices = notices;
     this.planning = planning;
 
     node = planner.advisor().surveyFactory();
     context = node.context();
-    checkedChanges = planner.advisor().checkedChanges;
+    this.answers = answers;
     conflictTracker = planner.conflictAnswers.book();
   }
 
@@ -89,10 +90,10 @@ public final class OutlookService implements OutlookApi {
       return notices
           .findLiveNotice(entity)
           .flatMap(notice ->
-              checkedChanges
-                  .find(answer)
-                  .map(CheckedChanges.Checked::flight)
-                  .filter(changed -> changed.ref().equals(notice.versionRef()))
+              answers
+                  .recent(notice.versionRef())
+                  .filter(shown -> shown.answer().id() == answer)
+                  .map(TakeOffList.Shown::changed)
                   .map(changed -> describeChanged(notice, changed)));
     } catch (RefusedException _) {
       return Optional.empty();

@@ -15,6 +15,7 @@ import hotline.api.view.PlanViews;
 import hotline.flight.Departure.Option;
 import hotline.flight.TakeOffCheck;
 import hotline.flight.TakeOffCheck.Outcome;
+import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.service.common.LevelWarnings;
@@ -122,8 +123,8 @@ final class TakeOffAnswers {
     List<Sentence> cautions = new ArrayList<>(survey.describeDangers());
     cautions.addAll(survey.describeArrangements(check));
     notices
-        .takeOffTimes()
-        .find(survey.flight)
+        .lives()
+        .takeOffOf(survey.flight)
         .ifPresent(at -> cautions.add(Sentence.of("take-off.caution.left", at)));
     cautions.add(LevelWarnings.of(survey.now.airspace().flown(), context, survey.terms));
     if (!survey.followers.isEmpty()
@@ -277,7 +278,10 @@ final class TakeOffAnswers {
   private boolean isAcceptedByRecord(TakeOffSurvey survey, Candidate candidate) {
     Option option = candidate.option();
     Permissions granted = permissions.forFlight(survey.flight.entity().hex());
-    boolean activates = candidate.choice() != TakeOffChoice.WAIT && !option.airspace().isBroad();
+    boolean activates =
+        candidate.choice() != TakeOffChoice.WAIT
+            && !option.airspace().isBroad()
+            && survey.flight.state() == NoticeState.ACCEPTED;
     return (!activates || granted.allows(LineAction.ACTIVATE))
         && !(option.amends()
             && DeclaredExtents.isRefusedBySuspension(

@@ -8,23 +8,18 @@ import hotline.api.query.PermissionApi;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.api.query.TakeOffApi.TakeOffResult;
-import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.flight.Departure;
 import hotline.flight.TakeOffCheck;
+import hotline.flight.life.FlightFact;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
-import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
-import hotline.node.base.RuleRefusals;
 import hotline.node.message.StatementText;
-import hotline.node.own.TakeOffStore;
 import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.notice.AmendmentTurns;
-import hotline.node.service.notice.AmendmentTurns.Turn;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
 import hotline.node.service.notice.TakeOffAmendments;
@@ -38,13 +33,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Checks a flight that is ready to take off, and applies the option that an officer then chooses.
- * An option is applied only if an answer has shown it, with its cautions, and if a second check
- * confirms it.
+ * The {@link Clearance} of a flight that is ready to take off.
  *
  * <p>Two parties can accept the same airspace at the same moment. An amended flight is therefore
  * activated only once its amendment is recorded, and is found clear of every earlier entry.
@@ -52,13 +47,12 @@ import org.jspecify.annotations.Nullable;
  * <p>This class is thread-safe.
  */
 public final class TakeOffService implements Closeable {
-  /** A check this shortly before the end of a wait makes the reminder needless. */
-  private static final long REMINDER_LEAD_US = 60_000_000;
+  private static final Logger LOG = LoggerFactory.getLogger(TakeOffService.class);
 
   private final TrafficSurvey.Factory node;
   private final SigningContext context;
   private final NoticeService notices;
-  private final PlanningService planning;
+
   private final NodeQueries.LineSummaryQueries lineSummary;
   private final TakeOffList list;
   private final TakeOffAmendments amendments;
@@ -75,78 +69,26 @@ public final class TakeOffService implements Closeable {
     node = advisor.surveyFactory();
     context = node.context();
     this.notices = notices;
-    this.planning = planning;
+
     this.lineSummary = lineSummary;
     this.list = list;
-    amendments = new TakeOffAmendments(context, node.store(), notices, planning, list);
+    amendments = new TakeOffAmendments(context, node.store(), notices, planning);
     answers =
         new TakeOffAnswers(context, notices, permissions, amendments, node.traffic().arranged());
     pending = new PendingTakeOffs(node.threads(), context.statements());
-  }
-
-  /** Checks a flight, lists the answer, and returns it in words. */
-  public Reply check(NoticeRequest.Ready request) {
-    try {
-      return toReply(answer(surveyOf(findOwn(request.entity()))));
-    } catch (RefusedException refused) {
-      return refused.reply();
-    }
-  }
-
-  static Reply toReply(TakeOffAnswer answer) {
-    return Reply.ok(
-        Sentence.join(
-            " ",
-            Stream.of(
-                    List.of(Sentence.of("take-off.headline", answer.headline())),
-                    answer.reasons(),
-                    answer.cautions())
-                .flatMap(List::stream)
-                .toList()));
   }
 
   long nextAnswerId() {
     return answers.nextId();
   }
 
-  /** Returns the answer whose option a request accepts. */
-  TakeOffAnswer shownAnswer(Notice flight, NoticeRequest.AcceptTakeOff request) {
-    return list.recentAnswer(flight.versionRef())
-        .filter(each -> request.answer() == null || request.answer() == each.id())
-        .orElseThrow(TakeOffService::notOffered);
-  }
-
-  static TakeOffOption chosenOption(TakeOffAnswer shown, NoticeRequest.AcceptTakeOff request) {
-    return shown.options().stream()
-        .filter(each -> each.choice() == request.choice())
-        .findFirst()
-        .orElseThrow(TakeOffService::notOffered);
-  }
-
-  Notice findOwn(String idOrReference) {
-    Notice flight =
-        notices
-            .findLiveNotice(idOrReference)
-            .orElseThrow(() -> RuleRefusals.toException(Refusals.NOTICE_UNKNOWN, idOrReference));
-    if (!flight.party().equals(context.party())) {
-      throw RuleRefusals.toException(Refusals.NOT_OWNER, flight.party());
-    }
-    return flight;
-  }
-
-  /** Corrects or retracts the time at which a flight has taken off. */
-  public Reply correct(NoticeRequest.CorrectTakeOff request) {
-    try {
-      return amendments.correct(findOwn(request.entity()), request);
-    } catch (RefusedException refused) {
-      return refused.reply();
-    }
-  }
-
   private TakeOffAnswer answer(TakeOffSurvey survey) {
     NoticeRef flight = survey.flight.versionRef();
-    removeReminderIfDue(survey);
-    notices.takeOffTimes().onChecked(survey.flight, survey.departure.airspace());
+    try {
+      notices.lives().apply(flight.entity(), new FlightFact.FoundReady(survey.departure.nowUs()));
+    } catch (IOException e) {
+      LOG.atWarn().setCause(e).log("cannot store that a flight is on the ground");
+    }
     try {
       if (!survey.now.airspace().isBroad()) {
         list.show(flight, answers.preliminary(survey));
@@ -161,24 +103,9 @@ public final class TakeOffService implements Closeable {
     }
   }
 
-  private void removeReminderIfDue(TakeOffSurvey survey) {
-    TakeOffStore stored = node.store().takeOffs();
-    long soonUs = survey.departure.nowUs() + REMINDER_LEAD_US;
-    try {
-      if (stored
-          .find(survey.flight.entity())
-          .filter(each -> each.waits() && each.takeOffUs() <= soonUs)
-          .isPresent()) {
-        stored.remove(survey.flight.entity());
-      }
-    } catch (IOException e) {
-      throw MovableFlight.diskFailureException(e);
-    }
-  }
-
   private TakeOffSurvey surveyOf(Notice flight) {
     Terms terms = node.terms();
-    Departure departure = list.departureOf(flight, terms).orElseThrow(() -> notOnGround(flight));
+    Departure departure = list.departureOf(flight).orElseThrow(() -> notOnGround(flight));
     Departure.Option now =
         departure
             .now(terms.separation())
@@ -199,23 +126,38 @@ public final class TakeOffService implements Closeable {
             Sentence.of("take-off.airborne", list.nameOf(flight.entity())));
   }
 
-  /** Applies an option, and checks it again if its amendment is refused as stale. */
-  public Reply accept(NoticeRequest.AcceptTakeOff request) {
+  /** Returns the clearance for one request. */
+  Clearance newClearance() {
     List<NoticeRef> amended = new ArrayList<>();
-    Reply reply;
-    try {
-      reply =
-          planning
-              .turns()
-              .moveNotice(
-                  request.entity(), null, (each, turn) -> accept(each, request, turn, amended));
-    } catch (RefusedException refused) {
-      reply = refused.reply();
-    }
-    if (amended.isEmpty()) {
-      return reply;
-    }
-    NoticeRef flight = amended.getLast();
+    return new Clearance() {
+      @Override
+      public TakeOffAnswer check(Notice flight) {
+        return answer(surveyOf(flight));
+      }
+
+      @Override
+      public Optional<Supplier<Reply>> confirm(
+          Notice flight, TakeOffAnswer shown, TakeOffOption chosen) {
+        TakeOffSurvey survey = surveyOf(flight);
+        survey.enquire();
+        return findOption(shown, chosen, survey, survey.newCheck())
+            .filter(_ -> shown.cautions().containsAll(survey.describeDangers()))
+            .map(option -> () -> apply(survey, option, amended));
+      }
+
+      @Override
+      public boolean mayQueue() {
+        return false;
+      }
+
+      @Override
+      public Reply finish(Reply applied) {
+        return amended.isEmpty() ? applied : activateOnceRecorded(amended.getLast(), applied);
+      }
+    };
+  }
+
+  private Reply activateOnceRecorded(NoticeRef flight, Reply reply) {
     Optional<StatementId> queued =
         Optional.ofNullable(reply.state() == Reply.State.QUEUED ? reply.id() : null)
             .flatMap(StatementText::parseId);
@@ -241,19 +183,19 @@ public final class TakeOffService implements Closeable {
   private Reply complete(
       NoticeRef earlier, @Nullable Reply amendment, BiConsumer<NoticeRef, TakeOffAnswer> display) {
     try {
-      Notice flight = findOwn(earlier.entity().hex());
+      Notice flight = notices.requireOwn(earlier.entity().hex());
       boolean isRecorded =
           amendment != null && amendment.done() && flight.version() == earlier.version() + 1;
-      if (list.departureOf(flight, node.terms()).isEmpty()) {
+      if (list.departureOf(flight).isEmpty()) {
         // An officer has reported the flight as flying in the meantime.
-        return amendment == null ? notOffered().reply() : amendment;
+        return amendment == null ? ClearanceService.notOffered().reply() : amendment;
       }
       // The aircraft is released only now, which on a slow link is well after its amended time.
       TakeOffSurvey survey = surveyOf(flight);
       survey.enquire();
       TakeOffCheck check = survey.newCheck();
       if (isRecorded && survey.isClearOfEarlierEntries(check)) {
-        Reply activation = amendments.activate(flight.versionRef(), survey.now);
+        Reply activation = amendments.activate(flight, survey.now);
         return activation.done()
             ? activation
             : activation.withState(
@@ -278,41 +220,26 @@ public final class TakeOffService implements Closeable {
   }
 
   /** Adds the flight to {@code amended} if it has yet to be activated. */
-  private Reply accept(
-      Notice flight, NoticeRequest.AcceptTakeOff request, Turn turn, List<NoticeRef> amended) {
-    TakeOffAnswer shown = shownAnswer(flight, request);
-    TakeOffOption chosen = chosenOption(shown, request);
-    TakeOffSurvey survey = surveyOf(flight);
-    survey.enquire();
-    TakeOffCheck check = survey.newCheck();
-    Departure.Option option = confirm(shown, chosen, survey, check).orElse(null);
-    if (option == null || !shown.cautions().containsAll(survey.describeDangers())) {
-      list.show(flight.versionRef(), answers.complete(survey, check));
-      return Reply.refused(RefusalCodes.MOVE_CONFLICTS, Sentence.of("take-off.changed"));
-    }
+  private Reply apply(TakeOffSurvey survey, Departure.Option option, List<NoticeRef> amended) {
+    Notice flight = survey.flight;
     long waitUs = option.takeOffUs() - survey.now.takeOffUs();
-    return turn.submit(() -> {
-      boolean activatesLater = waitUs == 0 && option.amends() && !option.airspace().isBroad();
-      list.setActivating(flight.entity(), activatesLater);
-      Reply reply = null;
-      try {
-        reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
-      } finally {
-        if (activatesLater && reply != null && reply.done()) {
-          amended.add(flight.versionRef());
-        } else {
-          list.setActivating(flight.entity(), false);
-        }
-      }
-      if (!AmendmentTurns.isRefusedAsStale(reply)) {
-        list.removeAnswer(flight.versionRef());
-      }
+    boolean activatesLater = waitUs == 0 && option.amends() && !option.airspace().isBroad();
+    list.setActivating(flight.entity(), activatesLater);
+    Reply reply = null;
+    try {
+      reply = amendments.apply(flight, survey.departure, option, waitUs, survey.terms);
       return reply;
-    });
+    } finally {
+      if (activatesLater && reply != null && reply.done()) {
+        amended.add(flight.versionRef());
+      } else {
+        list.setActivating(flight.entity(), false);
+      }
+    }
   }
 
   /** Returns a chosen option as it stands now, or empty if it no longer holds as it was shown. */
-  private static Optional<Departure.Option> confirm(
+  private static Optional<Departure.Option> findOption(
       TakeOffAnswer shown, TakeOffOption chosen, TakeOffSurvey survey, TakeOffCheck check) {
     Optional<Departure.Option> option;
     Predicate<Departure.Option> wasAnnounced =
@@ -354,9 +281,5 @@ public final class TakeOffService implements Closeable {
     boolean mayAmend =
         chosen.amends() || (!survey.now.airspace().isBroad() && survey.followers.isEmpty());
     return option.filter(each -> mayAmend || !each.amends());
-  }
-
-  private static RefusedException notOffered() {
-    return new RefusedException(RefusalCodes.VERSION_OUTDATED, Sentence.of("take-off.no-answer"));
   }
 }

@@ -88,7 +88,7 @@ final class TakeOffSurvey {
     retimed =
         new MovableFlight(
             stored.flown().with(now.airspace(), Timing.DECLARED),
-            asNotActivated(flight),
+            flight,
             new Displacement(stored.offset().feet(), 0),
             followers.isEmpty() ? stored.locks() : FlightLocks.BOTH,
             stored.entered(),
@@ -96,26 +96,6 @@ final class TakeOffSurvey {
             stored.readAtUs(),
             /* isAirborne= */ false);
     survey.addFlightWithoutEnquiry(retimed);
-  }
-
-  /** An officer has said that the flight is on the ground, even if its blocks are activated. */
-  private static Notice asNotActivated(Notice notice) {
-    return new Notice(
-        notice.entity(),
-        notice.party(),
-        notice.version(),
-        NoticeState.ACCEPTED,
-        notice.mode(),
-        notice.category(),
-        notice.extents(),
-        notice.commitment(),
-        notice.leaves(),
-        notice.answers(),
-        notice.release(),
-        notice.saidUs(),
-        notice.index(),
-        notice.stateIndex(),
-        notice.disputes());
   }
 
   /**
@@ -195,7 +175,7 @@ final class TakeOffSurvey {
 
   /** Returns whether a flight is known to be in the air. */
   boolean isFlying(NoticeRef other) {
-    return find(other).map(node.flown()::isAirborne).orElse(true);
+    return find(other).map(each -> node.flown().phaseOf(each).mayHaveLeft()).orElse(true);
   }
 
   private Optional<Notice> find(NoticeRef other) {

@@ -82,14 +82,12 @@ class LateSortiesTest {
   }
 
   @Test
-  void acceptedOfferEndsTheCautionAtTheOtherParty() {
+  void lateActivationIsAmendedAndIsNoCautionAtTheOtherParty() {
     String crow = leaves(SOUTH, 480);
     line.advanceTo(600);
     String hawk = line.declare(NORTH, line.crossing("HAWK1", 75, "FL300", 600));
-    assertThat(line.ready(NORTH, hawk).cautions().toString()).contains("not flying as declared");
 
-    var _ = line.press(SOUTH, new NoticeRequest.Retime(crow, offer(SOUTH).seconds(), null));
-
+    assertThat(flight(NORTH, crow).version()).isEqualTo(2);
     assertThat(offers(SOUTH)).isEmpty();
     assertThat(line.ready(NORTH, hawk).headline()).hasToString(CLEAR);
   }
@@ -102,25 +100,22 @@ class LateSortiesTest {
     assertThat(sounds(NORTH)).isEmpty();
     line.flyingAt(2_460, SOUTH, crow);
 
-    assertThat(offer(NORTH).conflicts()).hasSize(1);
-    assertThat(offer(SOUTH).conflicts()).hasSize(1);
-    awaitSound(NORTH, "HAWK1 is 30 min late");
-    awaitSound(SOUTH, "CROW1 is 16 min late");
+    awaitSound(NORTH, "Conflict");
+    awaitSound(SOUTH, "Conflict");
   }
 
   @Test
-  void lateFlightOfTheOtherPartyIsNotKnownAfterItsDeclaredEnd() {
+  void lateFlightOfTheOtherPartyIsInTheWayAfterItsFirstEnd() {
     var _ = leaves(SOUTH, 2_100);
 
-    assertThat(readyToCross(NORTH, "HAWK1", 2_760).result()).isEqualTo(TakeOffResult.NOT_KNOWN);
+    assertInTheWay(readyToCross(NORTH, "HAWK1", 2_760));
   }
 
   @Test
   void flightThatLeavesAfterItsDeclaredEndIsClearAtNeitherParty() {
     var _ = leaves(NORTH, 3_000);
 
-    assertThat(offer(NORTH).seconds()).isEqualTo(3_000);
-    assertThat(readyToCross(SOUTH, "CROW2", 3_660).result()).isEqualTo(TakeOffResult.NOT_KNOWN);
+    assertInTheWay(readyToCross(SOUTH, "CROW2", 3_660));
     assertThat(readyToCross(NORTH, "HAWK2", 3_660).reasons().toString()).contains("LATE1");
   }
 
@@ -133,7 +128,6 @@ class LateSortiesTest {
     line.restart(SOUTH);
     line.restart(NORTH);
 
-    assertThat(offer(SOUTH).seconds()).isEqualTo(480);
     assertInTheWay(readyToCross(NORTH, "HAWK1", 1_140));
   }
 
@@ -214,18 +208,19 @@ class LateSortiesTest {
 
     var _ = line.press(NORTH, new NoticeRequest.CorrectTakeOff(hawk, line.at(540).toString()));
 
-    assertThat(line.api(NORTH).flightAttention().ownMeetings()).hasSize(1);
-    assertThat(offer(NORTH).ownFlights()).containsExactly(flight(NORTH, next).reference());
+    assertThat(line.api(NORTH).flightAttention().ownMeetings())
+        .singleElement()
+        .matches(each -> List.of(each.firstEntity(), each.secondEntity()).contains(next));
     assertThat(sounds(NORTH)).isEmpty();
   }
 
   @Test
-  void sortieThatIsMoreThanAnHourLateIsACautionForOwnFlights() {
+  void sortieThatIsMoreThanAnHourLateIsInTheWayOfOwnFlights() {
     String hawk = line.declare(NORTH, line.sortie("HAWK1", 60, place(0, 0), place(0, 500)));
     line.flyingAt(4_260, NORTH, hawk);
 
-    assertThat(readyToCross(NORTH, "HAWK2", 4_860).cautions().toString())
-        .contains("not flying as declared: HAWK1");
+    assertThat(readyToCross(NORTH, "HAWK2", 4_860).reasons().toString())
+        .contains("HAWK1 is in the way");
   }
 
   @Test
@@ -280,7 +275,7 @@ class LateSortiesTest {
 
   @Test
   void keepOutThatOnlyTheLateSortieCrossesSoundsAndIsNoCautionOnceItIsOver() {
-    var _ = leaves(NORTH, 480);
+    leavesWithoutAmendment(480);
     assertThat(offer(NORTH).keepOuts()).isEmpty();
     var area =
         new KeepOutRequest.KeepOutVolume(
@@ -325,7 +320,7 @@ class LateSortiesTest {
 
   @Test
   void offerNamesADistressAheadButNotOneThatIsBehind() {
-    var _ = leaves(NORTH, 480);
+    leavesWithoutAmendment(480);
     String distress =
         send(
             SOUTH,
@@ -351,7 +346,7 @@ class LateSortiesTest {
   }
 
   @Test
-  void sortieThatLeavesLateDuringASuspensionKeepsItsTakeOff() {
+  void sortieThatIsReportedDuringAndAfterASuspensionIsProtectedForBothTimes() {
     String hawk = line.declare(NORTH, line.sortie("HAWK1", 60));
     var _ = line.press(SOUTH, new StatusRequest.State(PartyState.SUSPENDED, null, null, "Test."));
     line.advanceTo(540);
@@ -362,8 +357,16 @@ class LateSortiesTest {
     var _ = line.api(NORTH).submit(new NoticeRequest.ChangeState(hawk, NoticeStatus.ACTIVATED));
 
     assertThat(suspended.cautions().toString()).contains("South has suspended the line");
-    assertThat(offer(NORTH).seconds()).isEqualTo(480);
     assertThat(readyToCross(NORTH, "HAWK2", 1_140).reasons().toString()).contains("HAWK1");
+    assertInTheWay(readyToCross(SOUTH, "CROW2", 1_440));
+  }
+
+  /** Lets North's sortie leave late and off its plan, so that its shift is only offered. */
+  private void leavesWithoutAmendment(int delayS) {
+    String flight = line.declare(NORTH, line.sortie("LATE1", 60));
+    line.advanceTo(60 + delayS);
+    line.report(NORTH, flight, NoticeStatus.NONCONFORMING);
+    line.report(NORTH, flight, NoticeStatus.ACTIVATED);
   }
 
   /** Declares a sortie, reports it as flying after a delay, and returns its id. */

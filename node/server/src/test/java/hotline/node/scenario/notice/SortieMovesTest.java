@@ -186,13 +186,9 @@ class SortieMovesTest {
             .submit(
                 new NoticeRequest.ChangeState(
                     flights.getFirst().entity(), NoticeStatus.ACTIVATED)));
-    line.waitUntil(
-        () -> !line.north().flightAttention().lateFlights().isEmpty(), "the flight is late");
-    assertThat(line.north().flightAttention().lateFlights().getFirst().followers())
-        .containsExactly(flights.get(1).reference());
 
-    var offer = line.north().flightAttention().lateFlights().getFirst();
-    var press = new NoticeRequest.Retime(offer.entity(), 600, offer.version(), null, true);
+    // The activation has shifted both parts by seven minutes, and an officer adds ten.
+    var press = new NoticeRequest.Retime(flights.getFirst().entity(), 600, 2, null, true);
     assertSucceeded(line.north().submit(press));
     assertThat(line.north().submit(press).done()).as("a second press").isFalse();
     assertThat(flights)
@@ -207,7 +203,7 @@ class SortieMovesTest {
                         .getFirst()
                         .start())
                 .toMinutes())
-        .containsExactly(10L, 10L, 0L);
+        .containsExactly(17L, 17L, 0L);
   }
 
   @Test

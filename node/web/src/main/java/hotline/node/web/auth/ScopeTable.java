@@ -28,7 +28,7 @@ final class ScopeTable {
       /terms /terms/ended /terms/sheet /terms/* /terms/*/diff
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
-      /take-offs /notices/*/take-off /notices/*/take-off-time /conflicts/*/arrangement
+      /followed-flights /take-offs /notices/*/take-off /notices/*/take-off-time /conflicts/*/arrangement
       /notices/*/private-state
       /pilot-instructions /disclosures/totals /disclosures/gap
       /notices/*/disclosures /notices/*/exact /notices/*/levels

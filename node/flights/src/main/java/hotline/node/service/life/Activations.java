@@ -1,6 +1,5 @@
-package hotline.node.service.notice;
+package hotline.node.service.life;
 
-import hotline.airspace.TimeInterval;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.NoticeStatus;
 import hotline.flight.FlightDelay;
@@ -27,14 +26,17 @@ import org.jspecify.annotations.Nullable;
  * Reads from the record when a flight of any party was first reported as flying. The state of the
  * line holds only the latest report. This class is thread-safe.
  */
-final class Activations {
+public final class Activations {
   private static final int CACHED_FLIGHTS_MAX = 10_000;
 
   /** How far before a flight's start the record is searched for its activation. */
   private static final Duration SEARCHED_BEFORE_START = Duration.ofHours(2);
 
   /** How long after the start of its first volume a flight usually takes off. */
-  static final long DEPARTURE_MARGIN_US = 60_000_000;
+  private static final long DEPARTURE_MARGIN_US = 60_000_000;
+
+  /** A flight that is reported as flying this soon after its declaration has its real times. */
+  private static final long DECLARED_IN_AIR_US = 60_000_000;
 
   /**
    * The reports about a flight.
@@ -42,21 +44,24 @@ final class Activations {
    * @param declaredUs when its first version was signed, or 0 if that was long before its start
    * @param first the first report that it is flying, or null
    */
-  record Reports(long declaredUs, @Nullable FlightEvent first) {}
+  public record Reports(long declaredUs, @Nullable FlightEvent first) {
+    /** Returns whether the flight was declared when a route with this start had already begun. */
+    public boolean isDeclaredAfter(long startUs) {
+      return declaredUs >= startUs + DEPARTURE_MARGIN_US;
+    }
+  }
 
   private final FlightHistory history;
   private final Map<EntityId, Reports> reportsByFlight =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
   private final Map<NoticeRef, Boolean> isDelayedByVersion =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
-  private final Map<NoticeRef, Long> widenedUsByVersion =
-      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_FLIGHTS_MAX));
 
   Activations(FlightHistory history) {
     this.history = history;
   }
 
-  Reports reportsOf(Notice flight) throws IOException {
+  public Reports reportsOf(Notice flight) throws IOException {
     Reports known = reportsByFlight.get(flight.entity());
     if (known != null) {
       return known;
@@ -85,61 +90,35 @@ final class Activations {
     return found;
   }
 
-  /**
-   * Returns the timing that the record shows for another party's flight, if its activation was its
-   * take-off. The record gives its planned take-off only to within its rounding and a margin.
-   */
-  Timing timingOf(Notice flight, Terms terms) throws IOException {
-    if (flight.state() == NoticeState.ACCEPTED) {
-      return Timing.DECLARED;
-    }
-    Reports reports = reportsOf(flight);
-    FlightEvent report = reports.first;
-    long doubtUs = terms.granularity().timeUs() + DEPARTURE_MARGIN_US;
-    // A flight that is declared in the air has no take-off in the record.
-    if (report == null || reports.declaredUs >= flight.startUs() + doubtUs) {
-      return Timing.DECLARED;
-    }
-    long latestUs = Micros.fromInstant(report.signed()) - flight.startUs();
-    if (latestUs > doubtUs) {
-      latestUs = Math.max(0, latestUs - widenedSinceUs(report, flight, terms));
-    }
-    long earliestUs = latestUs - doubtUs;
-    long bufferUs = terms.separation().bufferTimeUs();
-    boolean isOffItsTime =
-        Math.abs(latestUs) <= FlightDelay.DELAY_MAX_US
-            && (earliestUs > bufferUs || (latestUs < -bufferUs && !isDelayedSince(report, flight)));
-    return isOffItsTime ? Timing.ofReport(earliestUs, latestUs) : Timing.DECLARED;
+  /** Returns whether a first report at some time would only confirm the flight's declaration. */
+  public static boolean isDeclaredInAir(Notice flight, long reportedUs) {
+    return flight.version() == 1 && reportedUs - flight.saidUs() <= DECLARED_IN_AIR_US;
   }
 
   /**
-   * Returns how much earlier a flight begins because of the amendments since a report that were not
-   * shifts. A change in flight can widen the margin of time, which does not make the aircraft late.
+   * Returns the timing that the record shows for a flight. An owner amends a late flight to its
+   * real time, so one that is activated late and not amended may have left at any time since its
+   * start. The record gives the planned take-off only to within its rounding and a margin.
    */
-  private long widenedSinceUs(FlightEvent report, Notice flight, Terms terms) throws IOException {
-    if (flight.version() <= report.version()) {
-      return 0;
+  public Timing timingOf(Notice flight, Terms terms) throws IOException {
+    FlightEvent report = flight.state() == NoticeState.ACCEPTED ? null : reportsOf(flight).first;
+    if (report == null) {
+      return Timing.DECLARED;
     }
-    Long known = widenedUsByVersion.get(flight.versionRef());
-    if (known == null) {
-      long sumUs = 0;
-      TimeInterval later = new Extents(flight.extents()).times();
-      for (TimeInterval earlier :
-          history.versionsBefore(flight.versionRef(), flight.index()).stream()
-              .limit(flight.version() - report.version())
-              .map(each -> new Extents(each.extents()).times())
-              .toList()) {
-        long startUs = earlier.startUs() - later.startUs();
-        long endUs = earlier.endUs() - later.endUs();
-        if (startUs > 0 && Math.abs(startUs - endUs) > terms.granularity().timeUs()) {
-          sumUs += startUs;
-        }
-        later = earlier;
-      }
-      known = sumUs;
-      widenedUsByVersion.put(flight.versionRef(), known);
+    long reportedUs = Micros.fromInstant(report.signed());
+    long latestUs = reportedUs - flight.startUs();
+    long doubtUs = terms.granularity().timeUs() + DEPARTURE_MARGIN_US;
+    long bufferUs = terms.separation().bufferTimeUs();
+    if (latestUs > doubtUs + bufferUs) {
+      return flight.version() > report.version() || isDeclaredInAir(flight, reportedUs)
+          ? Timing.DECLARED
+          : new Timing(0, latestUs);
     }
-    return known;
+    return latestUs < -bufferUs
+            && latestUs >= -FlightDelay.DELAY_MAX_US
+            && !isDelayedSince(report, flight)
+        ? Timing.ofReport(latestUs - doubtUs, latestUs)
+        : Timing.DECLARED;
   }
 
   /**

@@ -1,0 +1,41 @@
+package hotline.node.service.notice;
+
+import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
+import hotline.line.body.Body;
+import hotline.line.body.Kind;
+import hotline.line.body.NoticeBody;
+import hotline.line.notice.Notice;
+import hotline.node.outbox.Outbox;
+import java.util.List;
+import java.util.Set;
+
+/** Reads this party's statements about flights that wait in the outbox. */
+final class WaitingNotices {
+  private static final Set<Long> KINDS =
+      Set.of(
+          (long) Kind.NOTICE.code(),
+          (long) Kind.NOTICE_STATE.code(),
+          (long) Kind.NOTICE_END.code());
+
+  private WaitingNotices() {}
+
+  /** Returns those about one flight, in the order in which they were signed. */
+  static List<NoticeBody> of(Outbox outbox, EntityId flight) {
+    return outbox.waitingStatements().stream()
+        .filter(each -> KINDS.contains((long) each.header().kind()))
+        .flatMap(each -> Body.of(each, NoticeBody.class).stream())
+        .filter(each -> each.entity().equals(flight))
+        .toList();
+  }
+
+  /** Returns the latest version of a flight that has been signed, which may wait in the outbox. */
+  static NoticeRef latestVersionOf(Outbox outbox, Notice recorded) {
+    return new NoticeRef(
+        recorded.entity(),
+        of(outbox, recorded.entity()).stream()
+            .filter(NoticeBody.Declare.class::isInstance)
+            .mapToLong(NoticeBody::version)
+            .reduce(recorded.version(), Math::max));
+  }
+}
