@@ -142,7 +142,8 @@ abstract class NoticeTransferCommands {
   }
 
   private static LoadResult loadNotice(LineClient line, SavedNotice saved) {
-    if (!Instant.parse(saved.end()).isAfter(line.line().now())) { return new LoadResult(saved.reference(), "-", "over");
+    if (!Instant.parse(saved.end()).isAfter(line.line().now())) {
+      return new LoadResult(saved.reference(), "-", "over");
     }
     if (saved.notice().volumes().isEmpty() && saved.notice().route() == null) {
       String reason = RefusalCodes.VOLUMES_MISSING + ": " + Sentence.of("notice.volumes-lost");

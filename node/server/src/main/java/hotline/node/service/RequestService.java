@@ -302,9 +302,9 @@ public final class RequestService implements Closeable {
             services.watches);
     guidance = new GuidanceService(context, context.changes(), store, services.notices, planning);
     takeOffList = new TakeOffList(context, context.changes(), store, services.notices);
-outlooks = new OutlookService(planner, services.notices, planning, takeOffList);
+    outlooks = new OutlookService(planner, services.notices, planning, takeOffList);
     flightChecks = new FlightCheckService(context, planning, planner.advisor(), guidance);
-    
+
     takeOffs =
         new TakeOffService(
             planner.advisor(),

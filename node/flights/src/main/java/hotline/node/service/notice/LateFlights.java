@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * time that it flies. It sends nothing. This class is thread-safe.
  */
 public final class LateFlights {
-  private static final int LISTED_MAX = 100;
   private static final int CONFLICTS_NAMED_MAX = 5;
 
   /**
@@ -89,7 +88,6 @@ public final class LateFlights {
         delays.byFlight().values().stream()
             .sorted(Comparator.comparing(each -> each.flight().versionRef()))
             .flatMap(each -> toOffer(each, terms, delays.atUs(), warnings).stream())
-            .limit(LISTED_MAX)
             .toList();
     return new Result(delays, warnings, offers);
   }

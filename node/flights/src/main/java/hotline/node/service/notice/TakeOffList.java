@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * check. It sends nothing. This class is thread-safe.
  */
 public final class TakeOffList implements TakeOffApi {
-  private static final int LISTED_MAX = 100;
   private static final int CACHED_FLIGHTS_MAX = 2_000;
 
   /** How long an answer is shown, and can be accepted. */
@@ -188,7 +187,6 @@ public final class TakeOffList implements TakeOffApi {
         .sorted(
             Comparator.comparing((TakeOff each) -> each.stage() == TakeOffStage.MISSED)
                 .thenComparing(TakeOff::planned))
-        .limit(LISTED_MAX)
         .toList();
   }
 

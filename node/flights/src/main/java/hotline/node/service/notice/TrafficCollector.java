@@ -6,7 +6,6 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.view.UrgentProfile;
 import hotline.flight.BlindSpot;
-import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
 import hotline.flight.KnownTraffic;

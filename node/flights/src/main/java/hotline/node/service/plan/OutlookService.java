@@ -62,7 +62,8 @@ public final class OutlookService implements OutlookApi {
   private final TakeOffList answers;
   private final PlanningService planning;
 
-  public OutlookService(PlanService planner, NoticeService notices, PlanningService planning, TakeOffList answers) {
+  public OutlookService(
+      PlanService planner, NoticeService notices, PlanningService planning, TakeOffList answers) {
     this.notices = notices;
     this.planning = planning;
 

@@ -19,6 +19,8 @@ import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -145,6 +147,29 @@ class LimitsOfChecksTest {
     }
 
     assertThat(cautionsOfReady(flight)).containsPattern("declared: OFF\\d, OFF\\d, \\+3");
+  }
+
+  @Test
+  void everyOneOfManyLateFlightsSoundsForTheFlightThatItWillMeet() {
+    SortedMap<String, Integer> placeByFlight = new TreeMap<>();
+    for (int place = 0; place < 104; place++) {
+      String flight =
+          line.declare(line.north(), line.flight("LATE" + place, place, 0, "FL150", -600));
+      // The node does not amend a flight that is first reported off its plan.
+      for (NoticeStatus state : List.of(NoticeStatus.NONCONFORMING, NoticeStatus.ACTIVATED)) {
+        assertSucceeded(line.north().submit(new NoticeRequest.ChangeState(flight, state)));
+      }
+      placeByFlight.put(flight, place);
+    }
+    var ends = List.of(placeByFlight.firstEntry(), placeByFlight.lastEntry());
+    ends.forEach(each -> line.southSends(line.flight("CROW", each.getValue(), 0, "FL150", 0)));
+    line.settle();
+
+    assertThat(line.north().flightAttention().lateFlights()).hasSize(104);
+    for (var each : ends) {
+      assertThat(line.list())
+          .anyMatch(item -> item.key().startsWith("late:" + each.getKey()) && item.sounds());
+    }
   }
 
   @Test
