@@ -307,20 +307,9 @@ public final class RequestService implements Closeable {
 
     takeOffs =
         new TakeOffService(
-            planner.advisor(),
-            services.notices,
-            planning,
-            services.permissions,
-            lineSummary,
-            takeOffList);
+            planner.advisor(), services.notices, planning, services.permissions, takeOffList);
     var changes =
-        new ChangeService(
-            planner.advisor(),
-            takeOffs,
-            services.notices,
-            planning,
-            takeOffList,
-            () -> RecordGaps.blindSpotsOf(lineSummary.line(), context));
+        new ChangeService(planner.advisor(), takeOffs, services.notices, planning, takeOffList);
     clearances = new ClearanceService(services.notices, planning, takeOffList, takeOffs, changes);
     follower =
         new FlightFollower(

@@ -177,10 +177,11 @@ final class FollowingSteps {
       Notice flight, FlightLife life, FlightAirspace airspace, Terms terms) {
     MeasuredDelays.Delay delay = delays.current().byFlight().get(flight.entity());
     Seen seen = delay != null && delay.sighting() != null ? delay.sighting() : life.seen();
-    Track track = seen == null ? null : soleTrackOf(flight, seen).orElse(null);
-    if (seen == null || track == null || !life.mayFollow(seen)) {
+    Strips.Followed leader = seen == null ? null : soleAircraftOf(flight, seen).orElse(null);
+    if (seen == null || leader == null || !life.mayFollow(seen)) {
       return Optional.empty();
     }
+    Track track = Objects.requireNonNull(leader.track());
     // Anybody can broadcast a call sign, so such a track may only add to what is declared.
     boolean isConfirmed = life.press() instanceof TookOff || isMeasured(track);
     long nowUs = Micros.fromInstant(context.clock().instant());
@@ -192,7 +193,7 @@ final class FollowingSteps {
     if (delay == null
         || !delay.isFresh(nowUs)
         || !delay.flight().equals(flight)
-        || track.onGround()) {
+        || leader.strip().state() != Strip.State.AIRBORNE) {
       return Optional.empty();
     }
     if (flight.state() == NoticeState.ACCEPTED) {
@@ -217,8 +218,10 @@ final class FollowingSteps {
     return track.isMeasured() || track.address() == null;
   }
 
-  /** Returns the live and trusted track of a flight's leader, unless anything else could be it. */
-  private Optional<Track> soleTrackOf(Notice flight, Seen seen) {
+  /**
+   * Returns a flight's leader if it has a live and trusted track, unless anything else could be it.
+   */
+  private Optional<Strips.Followed> soleAircraftOf(Notice flight, Seen seen) {
     MatchedFlights matched = traffic.get().flights();
     String id = flight.entity().hex();
     return matched.strips().claims().entrySet().stream()
@@ -228,14 +231,13 @@ final class FollowingSteps {
             claim -> claim.candidates() <= 1 && claim.aircraft().strip().number() == seen.strip())
         .map(Strips.Claim::aircraft)
         .filter(FollowingSteps::isTrusted)
-        .map(each -> Objects.requireNonNull(each.track()))
-        .filter(track ->
+        .filter(each ->
             matched.statuses().stream()
                 .noneMatch(other ->
                     !other.notice().entity().equals(flight.entity())
                         && other.notice().state() != NoticeState.ACCEPTED
                         && other.track() != null
-                        && other.track().id().equals(track.id())))
+                        && other.track().id().equals(Objects.requireNonNull(each.track()).id())))
         .findAny();
   }
 

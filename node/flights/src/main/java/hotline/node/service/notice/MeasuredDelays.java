@@ -55,6 +55,7 @@ final class MeasuredDelays {
   private static final long KEPT_US = 180_000_000;
 
   private static final long SIGHTING_AGE_MAX_US = 20_000_000;
+  private static final int FLYING_MILLIKNOTS = 45_000;
 
   /** An aircraft that is first seen on its route this near to its origin has left from there. */
   private static final long BASE_RADIUS_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
@@ -191,6 +192,13 @@ final class MeasuredDelays {
         .flatMap(delay -> carriedOver(delay, flight));
   }
 
+  /** A delay needs no height, but an aircraft without a comparable one must be too fast to taxi. */
+  private static boolean givesDelay(PlanAdherence state, Track track) {
+    return COMPARED.contains(state)
+        || (state == PlanAdherence.NO_HEIGHT
+            && Objects.requireNonNullElse(track.speedMilliknots(), 0) >= FLYING_MILLIKNOTS);
+  }
+
   private static BinaryOperator<Delay> nearestInTime() {
     return BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us())));
   }
@@ -217,7 +225,7 @@ final class MeasuredDelays {
     for (ConformanceStatus status : picture.flights().statuses()) {
       Track track = status.track();
       Notice flight = live.get(status.notice().entity());
-      if (track != null && flight != null && COMPARED.contains(status.state())) {
+      if (track != null && flight != null && givesDelay(status.state(), track)) {
         compared.add(track.mainId());
         measure(flight, track, earlier.get(track.mainId()), picture, terms, nowUs)
             .ifPresent(delay -> byTrack.merge(track.mainId(), delay, nearestInTime()));

@@ -2,7 +2,6 @@ package hotline.node.service.plan;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.RefusedException;
-import hotline.flight.BlindSpot;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -52,13 +51,12 @@ final class ChangeCheck {
 
   private final TrafficSurvey.Factory node;
   private final MovableFlight flight;
-  private final List<BlindSpot> blindSpots;
   private final Terms terms;
 
-  ChangeCheck(TrafficSurvey.Factory node, Notice notice, List<Sentence> blindSpots) {
+  ChangeCheck(TrafficSurvey.Factory node, Notice notice) {
     this.node = node;
     flight = MovableFlight.load(notice, node);
-    this.blindSpots = blindSpots.stream().map(BlindSpot::ofFlights).toList();
+
     terms = node.terms();
   }
 
@@ -111,7 +109,7 @@ final class ChangeCheck {
   Result check(Option option) {
     FlownFlight route = flownOn(option);
     FlownFlight declared = declaredOn(option);
-    KnownTraffic traffic = node.traffic().around(declared, terms).withBlindSpots(blindSpots);
+    KnownTraffic traffic = node.traffic().around(declared, terms);
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
     List<EntityId> unarranged =
         arrangementsEndedBy(option).stream().map(Binding::otherFlight).toList();

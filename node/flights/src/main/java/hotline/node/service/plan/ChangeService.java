@@ -47,28 +47,19 @@ public final class ChangeService {
 
   private final InFlightAmendments amendments;
   private final TakeOffList list;
-  private final Supplier<List<Sentence>> blindSpots;
 
-  /**
-   * Creates the service.
-   *
-   * @param blindSpots gives the reasons why the record may lack flights at present
-   */
   public ChangeService(
       FlightAdvisor advisor,
       TakeOffService takeOffs,
       NoticeService notices,
       PlanningService planning,
-      TakeOffList list,
-      Supplier<List<Sentence>> blindSpots) {
+      TakeOffList list) {
     node = advisor.surveyFactory();
     this.takeOffs = takeOffs;
 
     amendments =
         new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
     this.list = list;
-
-    this.blindSpots = blindSpots;
   }
 
   boolean hasStayToLeave(Notice flight) {
@@ -103,7 +94,7 @@ public final class ChangeService {
     Terms terms = node.terms();
     long nowUs = nowUs();
     Option now = amendments.optionAt(flight, request, nowUs, nowUs, terms);
-    var check = new ChangeCheck(node, flight, blindSpots.get());
+    var check = new ChangeCheck(node, flight);
     ChangeCheck.Result result = check.enquireAndCheck(now);
     Option later =
         result.obstacles().isEmpty() ? null : findWait(flight, request, check, nowUs).orElse(null);
@@ -235,7 +226,7 @@ public final class ChangeService {
     boolean waits = chosen.choice() == TakeOffChoice.WAIT;
     long atUs = waits ? Math.max(nowUs, Micros.fromInstant(chosen.at())) : nowUs;
     Option option = amendments.optionAt(flight, change, nowUs, atUs, terms);
-    var check = new ChangeCheck(node, flight, blindSpots.get());
+    var check = new ChangeCheck(node, flight);
     boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
     if ((option.amends() && !chosen.amends() && option.airspace().isBroad())
         || !shown.cautions().containsAll(check.describeEndings(option))

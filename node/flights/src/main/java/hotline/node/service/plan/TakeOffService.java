@@ -3,7 +3,6 @@ package hotline.node.service.plan;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
-import hotline.api.query.NodeQueries;
 import hotline.api.query.PermissionApi;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
@@ -18,7 +17,6 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.message.StatementText;
-import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.PlanningService;
@@ -53,7 +51,6 @@ public final class TakeOffService implements Closeable {
   private final SigningContext context;
   private final NoticeService notices;
 
-  private final NodeQueries.LineSummaryQueries lineSummary;
   private final TakeOffList list;
   private final TakeOffAmendments amendments;
   private final TakeOffAnswers answers;
@@ -64,13 +61,11 @@ public final class TakeOffService implements Closeable {
       NoticeService notices,
       PlanningService planning,
       PermissionApi permissions,
-      NodeQueries.LineSummaryQueries lineSummary,
       TakeOffList list) {
     node = advisor.surveyFactory();
     context = node.context();
     this.notices = notices;
 
-    this.lineSummary = lineSummary;
     this.list = list;
     amendments = new TakeOffAmendments(context, node.store(), notices, planning);
     answers =
@@ -113,8 +108,7 @@ public final class TakeOffService implements Closeable {
                 new RefusedException(
                     RefusalCodes.SHIFT_NOT_ALLOWED,
                     Sentence.of("take-off.too-far", Micros.toInstant(departure.plannedUs()))));
-    return new TakeOffSurvey(
-        node, flight, departure, now, RecordGaps.blindSpotsOf(lineSummary.line(), context));
+    return new TakeOffSurvey(node, flight, departure, now);
   }
 
   private RefusedException notOnGround(Notice flight) {

@@ -58,22 +58,14 @@ final class TakeOffSurvey {
   /** The reasons why no route can be called clear, beyond those that the traffic has. */
   private final List<BlindSpot> gaps = new ArrayList<>();
 
-  /**
-   * Reads the stored answers of the other parties.
-   *
-   * @param gaps the reasons why the record may lack flights
-   */
+  /** Reads the stored answers of the other parties. */
   TakeOffSurvey(
-      TrafficSurvey.Factory node,
-      Notice flight,
-      Departure departure,
-      Departure.Option now,
-      List<Sentence> gaps) {
+      TrafficSurvey.Factory node, Notice flight, Departure departure, Departure.Option now) {
     this.node = node;
     this.flight = flight;
     this.departure = departure;
     this.now = now;
-    gaps.forEach(each -> this.gaps.add(BlindSpot.ofFlights(each)));
+
     survey = node.newSurvey(false);
     terms = survey.terms();
     ownExtents = node.flown().extentsByNotice();

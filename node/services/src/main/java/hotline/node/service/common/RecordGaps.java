@@ -11,11 +11,6 @@ public final class RecordGaps {
   private RecordGaps() {}
 
   /** Returns the reasons why the record may lack flights, so that no flight can be called clear. */
-  public static List<Sentence> blindSpotsOf(Views.Line line, ViewContext context) {
-    return blindSpotsOf(line.record().sequencer(), line.troubles(), context);
-  }
-
-  /** Returns the same reasons from the state of the sequencer and the node's active warnings. */
   public static List<Sentence> blindSpotsOf(
       SequencerState sequencer, List<Views.Trouble> warnings, ViewContext context) {
     List<Sentence> reasons = new ArrayList<>();
