@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Playwright;
 import hotline.testkit.InBrowser;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Presses Ready for flights that get each of the answers, on the pages of a real node. */
 @InBrowser
@@ -58,6 +62,58 @@ class TakeOffBrowserTest {
           "notice show " + flight,
           shown -> shown.get("state").asString().equals("ACTIVATED"));
     }
+  }
+
+  @Test
+  void lateFlightsAreDelayedReportedOrFollowedOnABusyDay() throws Exception {
+    try (TwoPartyLine line = new TwoPartyLine(folder);
+        SteeredTrafficFeed sky = new SteeredTrafficFeed();
+        Playwright playwright = OfficerBrowser.createPlaywright()) {
+      Files.writeString(
+          line.northData.resolve("hotline.toml"),
+          sky.feedConfiguration(),
+          StandardOpenOption.APPEND);
+      line.startBothNodes().agreeOnFirstTerms();
+      RealisticDay.declare(
+          line, folder, Instant.now().plusSeconds(1_800).truncatedTo(ChronoUnit.MINUTES));
+      declareRoute(line, "RLF21", 11, -10);
+      declareRoute(line, "RLF22", 12, -10);
+      declareRoute(line, "RLF23", 13, -10);
+      var _ = sky.launch("RLF23", 46.3, 13, 15_000, 0);
+      try (OfficerBrowser north =
+          OfficerBrowser.open(OfficerBrowser.launchChromium(playwright), line.northData)) {
+        north.navigateTo("/flights").awaitText("#todo", "RLF21 has missed its start");
+        north.pressButton("RLF21 has missed", "Flying").screenshot("flying-when");
+        north.pressButton("RLF21 has missed", "Time not known");
+        awaitFlight(line, "RLF21", "ACTIVATED");
+        north.pressButton("RLF22 has missed", "Delay to");
+        awaitFlight(line, "RLF22", "ACCEPTED");
+        String followed = awaitFlight(line, "RLF23", "ACTIVATED");
+        north.navigateTo("/notices/" + followed).awaitText("main", "Has not taken off");
+        north.awaitText("#todo", "RLF23 follows its track");
+        north.locateAll("main button:has-text('Has not taken off')").scrollIntoViewIfNeeded();
+        north.screenshot("flying-followed");
+        assertThat(north.takeErrors()).isEmpty();
+      }
+    }
+  }
+
+  /** Waits until a flight has been amended and has a state, and returns its id. */
+  private static String awaitFlight(TwoPartyLine line, String label, String state) {
+    Predicate<JsonNode> isAmended =
+        each ->
+            each.path("label").asString("").equals(label)
+                && each.get("state").asString().equals(state)
+                && each.get("version").asInt() > 1;
+    TwoPartyLine.awaitJson(
+        line.northData, "notice list", all -> all.valueStream().anyMatch(isAmended));
+    return TwoPartyLine.runForJson(line.northData, "notice list")
+        .valueStream()
+        .filter(isAmended)
+        .findAny()
+        .orElseThrow()
+        .get("entity")
+        .asString();
   }
 
   private static OfficerBrowser ready(OfficerBrowser desk, String label) {

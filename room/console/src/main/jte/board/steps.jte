@@ -8,7 +8,7 @@
 !{boolean over = NoticePage.isOver(page, notice);}
 @if(page.offers(Right.SPEAK))
   @if(notice.state() == NoticeStatus.ACCEPTED && !over && row.offersFlying(page.now()))
-    @if(NoticePage.asksWhenItLeft(page, notice.phase(), row.flight().start()))
+    @if(NoticePage.asksWhenItLeft(page, notice, row.flight().start()))
       @template.takeoff.when(page, notice.entity(), notice.version(), row.flight().start(), "btn quiet")
     @else
       @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), "btn quiet")

@@ -26,7 +26,7 @@
       @if(!notice.phase().hasLeft())@template.takeoff.ready(page, notice.entity(), "btn big")@endif
       @if(notice.state() == NoticeStatus.ACCEPTED && notice.broad() != null)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("strip.activate", hotline.console.page.Format.isolateValue(flight.name())), "btn big")
-      @elseif(notice.state() == NoticeStatus.ACCEPTED && NoticePage.asksWhenItLeft(page, notice.phase(), flight.start()))
+      @elseif(notice.state() == NoticeStatus.ACCEPTED && NoticePage.asksWhenItLeft(page, notice, flight.start()))
         @template.takeoff.when(page, notice.entity(), notice.version(), flight.start(), "btn big")
       @elseif(notice.state() == NoticeStatus.ACCEPTED || notice.state() == NoticeStatus.NONCONFORMING)
         @template.notice.state(page, notice, NoticeStatus.ACTIVATED, page.text("flight.report.activated"), inConflict ? "btn big" : "btn go big")

@@ -16,7 +16,7 @@
     @template.part.form(form, css = "row", explain = false, body = @`
       @template.part.button(form, "at", leavesNow ? hotline.api.request.TakeOffWords.NOW : hotline.api.request.TakeOffWords.UNKNOWN, label, css)
     `)
-  @elseif(!leavesNow && NoticePage.asksWhenItLeft(page, notice.phase(), flight.planned()))
+  @elseif(!leavesNow && NoticePage.asksWhenItLeft(page, notice, flight.planned()))
     @template.takeoff.when(page, flight.entity(), flight.version(), flight.planned(), css)
   @elseif(page.permissionsFor(flight.entity()).allows(LineAction.ACTIVATE))
     !{var form = page.form(NoticeRequest.ChangeState.class, flight.entity());}

@@ -65,9 +65,18 @@ public final class NoticePage {
             .isPresent();
   }
 
-  /** Returns whether <i>Flying</i> has to ask for the time, because nothing else gives it. */
-  public static boolean asksWhenItLeft(PageContext page, FlightStage phase, Instant planned) {
-    return !phase.hasLeft() && Duration.between(planned, page.now()).abs().toMinutes() > 0;
+  /**
+   * Returns whether <i>Flying</i> has to ask for the time, because nothing else gives it. An area
+   * has no take-off.
+   */
+  public static boolean asksWhenItLeft(
+      PageContext page, FlightViews.Notice notice, Instant planned) {
+    return !notice.phase().hasLeft()
+        && Duration.between(planned, page.now()).abs().toMinutes() > 0
+        && IfRecordOpen.queryOrEmpty(
+                () -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
+            .filter(each -> !each.isRoute())
+            .isEmpty();
   }
 
   /**
