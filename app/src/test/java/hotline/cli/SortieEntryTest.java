@@ -190,7 +190,7 @@ class SortieEntryTest {
 
     execute(new NoticeRequest.ChangeState(flight("AHEAD").entity(), NoticeStatus.ACTIVATED, 2));
     assertThat(render("GET", page, Map.of())).contains("Ended …");
-    execute(new NoticeRequest.ChangeState(flight("AHEAD").entity(), NoticeStatus.ENDED, 2));
+    execute(new NoticeRequest.ChangeState(flight("AHEAD").entity(), NoticeStatus.ENDED, 3));
   }
 
   /** Declares an area of South for an hour, and returns its name on North's pages. */

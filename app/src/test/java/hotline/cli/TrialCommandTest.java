@@ -161,7 +161,7 @@ class TrialCommandTest {
                 stranger.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode())
             .isEqualTo(401);
       }
-      assertThat(trial.output).containsOnlyOnce("http://").contains("ready ");
+      assertThat(trial.output).contains("ready ").doesNotContain("http://");
       AWAIT.until(() -> !encounters(data).isEmpty(), "an encounter is logged");
       firstTime = encounters(data).at("/0/at");
       assertThat(encounters(data).at("/0/aircraft/0/own").asBoolean()).isTrue();

@@ -2,7 +2,6 @@ package hotline.flight;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
-import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
 import hotline.airspace.PathPoint;
@@ -14,7 +13,6 @@ import hotline.planner.LevelChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -161,7 +159,7 @@ public record ChangeOfPlan(
                 ? each
                 : block(
                     each.volume().footprint(),
-                    heightsOf(each),
+                    PlannedHeights.of(each),
                     each.volume().times().startUs(),
                     Math.min(reactedUs, each.volume().times().endUs())))
         .filter(each -> next.volumes().stream().noneMatch(it -> contains(it, each)))
@@ -216,7 +214,7 @@ public record ChangeOfPlan(
         new Climb(
             heights,
             feetPerMinute,
-            endOfLevelChange(ahead)
+            PlannedHeights.endOfLevelChange(ahead)
                 .filter(_ -> isEntered)
                 .orElseGet(
                     () -> hullOf(meanwhile.isEmpty() ? List.of(ahead.getFirst()) : meanwhile)));
@@ -227,7 +225,7 @@ public record ChangeOfPlan(
       way.add(
           block(
               each.volume().footprint(),
-              climb.widen(heightsOf(each), startUs),
+              climb.widen(PlannedHeights.of(each), startUs),
               startUs,
               Math.min(climb.arrivalUs(), each.occupiedTimes().endUs())));
     }
@@ -244,25 +242,6 @@ public record ChangeOfPlan(
       way.addAll(funnel(start, target, ahead, climb));
     }
     return way;
-  }
-
-  /**
-   * Returns the heights at which a plan levels off, if it begins in a climb or a descent. The
-   * aircraft may now be at one of the plan's heights, and still reach the later ones too late.
-   */
-  private static Optional<Heights> endOfLevelChange(List<ExactVolume> ahead) {
-    int last = 0;
-    while (last + 1 < ahead.size()
-        && narrows(heightsOf(ahead.get(last)), heightsOf(ahead.get(last + 1)))) {
-      last++;
-    }
-    return last == 0 ? Optional.empty() : Optional.of(heightsOf(ahead.get(last)));
-  }
-
-  private static boolean narrows(Heights one, Heights next) {
-    return one.datum() == next.datum()
-        && ((next.floor() > one.floor() && next.ceiling() >= one.ceiling())
-            || (next.ceiling() < one.ceiling() && next.floor() <= one.floor()));
   }
 
   private Heights presentHeights(List<ExactVolume> present, @Nullable Sighting seen) {
@@ -497,19 +476,9 @@ public record ChangeOfPlan(
     return 3.6e9 * (double) from.distanceMm(to) / NM_MM / (double) Math.max(1, us);
   }
 
-  /** Returns the heights at which the aircraft may be in a volume, without the buffer of a path. */
-  private static Heights heightsOf(ExactVolume volume) {
-    FlightPath path = volume.path();
-    if (path == null) {
-      return Heights.of(volume.volume().heights());
-    }
-    var heights = path.points().stream().mapToLong(PathPoint::height).summaryStatistics();
-    return new Heights(path.datum(), heights.getMin(), heights.getMax());
-  }
-
   private Heights hullOf(List<ExactVolume> volumes) {
     return volumes.stream()
-        .map(ChangeOfPlan::heightsOf)
+        .map(PlannedHeights::of)
         .reduce((one, other) -> one.including(other, datumMarginFeet))
         .orElseThrow();
   }

@@ -71,8 +71,8 @@ public class FakeLine extends FakeDisputeFeatures {
   private final List<MessagingViews.Watch> watches =
       new CopyOnWriteArrayList<>(
           List.of(
-              Samples.watch("north", "ops", "M. Okafor", Samples.todayAt("06:02:00")),
-              Samples.watch("south", "duty", "A. Петров", Samples.todayAt("08:00:00"))));
+              SampleWatches.watch("north", "ops", "M. Okafor", Samples.todayAt("06:02:00")),
+              SampleWatches.watch("south", "duty", "A. Петров", Samples.todayAt("08:00:00"))));
   private final List<TermsViews.Terms> terms =
       new CopyOnWriteArrayList<>(
           List.of(
@@ -155,10 +155,14 @@ public class FakeLine extends FakeDisputeFeatures {
           decideOffer(offer, verb);
       case WatchRequest.Take(String post, String officer, _) ->
           watches.replaceAll(w ->
-              w.post().equals(post) ? Samples.watch(w.party(), post, officer, Samples.NOW) : w);
+              w.post().equals(post)
+                  ? SampleWatches.watch(w.party(), post, officer, Samples.NOW)
+                  : w);
       case WatchRequest.HandOver(String post, String officer, var openItems, String note) ->
           watches.replaceAll(w ->
-              w.post().equals(post) ? Samples.withPendingHandover(w, officer, openItems, note) : w);
+              w.post().equals(post)
+                  ? SampleWatches.withPendingHandover(w, officer, openItems, note)
+                  : w);
       case ReviewRequest.Sign(var wordings, boolean stands, String officer) -> {
         reviews.removeIf(each -> wordings.contains(each.wording()));
         if (stands) {
@@ -434,7 +438,8 @@ public class FakeLine extends FakeDisputeFeatures {
 
   /** Leaves a post with nobody on watch. */
   public synchronized void vacatePost(String post) {
-    watches.replaceAll(w -> w.post().equals(post) ? Samples.watch(w.party(), post, null, null) : w);
+    watches.replaceAll(
+        w -> w.post().equals(post) ? SampleWatches.watch(w.party(), post, null, null) : w);
   }
 
   @Override

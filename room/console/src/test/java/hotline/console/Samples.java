@@ -446,15 +446,4 @@ public final class Samples {
             0,
             statementId(71)));
   }
-
-  static MessagingViews.Watch watch(
-      String party, String post, @Nullable String officer, @Nullable Instant since) {
-    return new MessagingViews.Watch(party, post, officer, since, null, null, List.of());
-  }
-
-  static MessagingViews.Watch withPendingHandover(
-      MessagingViews.Watch by, String to, List<String> open, @Nullable String note) {
-    return new MessagingViews.Watch(
-        by.party(), by.post(), by.officer(), by.since(), to, NOW, open, note);
-  }
 }

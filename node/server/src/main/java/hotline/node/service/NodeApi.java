@@ -166,7 +166,7 @@ public final class NodeApi implements LineApi {
   @Override
   public Reply updateReply(Reply earlier) {
     RequestService current = requestServiceSupplier.get();
-    return current == null ? earlier : current.updateReply(earlier);
+    return current == null ? earlier : current.pendingReplies.update(earlier);
   }
 
   @Override

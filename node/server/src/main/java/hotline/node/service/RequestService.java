@@ -32,14 +32,12 @@ import hotline.api.request.TodoRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.request.WaitingItemRequest;
 import hotline.api.request.WatchRequest;
-import hotline.api.view.EntryVerdict;
 import hotline.api.view.NoticeStatus;
 import hotline.node.base.Loop;
 import hotline.node.base.RunningTasks;
 import hotline.node.clock.SettledClock;
 import hotline.node.details.DetailExchange;
 import hotline.node.message.OpenUrgentMessages;
-import hotline.node.message.StatementText;
 import hotline.node.own.PrivateStore;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.boundary.BoundaryService;
@@ -107,9 +105,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the services that are available while the record is open, and dispatches each request to
@@ -136,6 +132,7 @@ public final class RequestService implements Closeable {
 
   final RunningRequests runningRequests = new RunningRequests();
   final RecordServices services;
+  final PendingReplies pendingReplies;
   final LineSummaryService lineSummary;
   final PlanningService planning;
   private final KeyedDeclarations keyedDeclarations;
@@ -197,6 +194,7 @@ public final class RequestService implements Closeable {
             pastStates,
             watch.live::picture,
             watch.live.net().dangers());
+    pendingReplies = new PendingReplies(context, services.recordService);
     this.detailExchange = detailExchange;
     this.store = store;
     this.noticeFollowUp = noticeFollowUp;
@@ -432,25 +430,6 @@ public final class RequestService implements Closeable {
     return context.isParty()
         ? keyedDeclarations.declareAll(key, requests)
         : submitAll(List.copyOf(requests));
-  }
-
-  Reply updateReply(Reply earlier) {
-    return Optional.ofNullable(earlier.id())
-        .flatMap(StatementText::parseId)
-        .flatMap(context.statements()::findResult)
-        .filter(result -> !result.done() || isAccepted(result.index()))
-        .map(earlier::updatedBy)
-        .orElse(earlier);
-  }
-
-  /**
-   * Returns whether the rules accepted an entry. A result that was rebuilt from the record shows
-   * only that the statement was recorded, so the verdict must be read separately.
-   */
-  private boolean isAccepted(@Nullable Long index) {
-    return index != null
-        && services.recordService.entries(index, 1).stream()
-            .anyMatch(entry -> entry.verdict() == EntryVerdict.ACCEPTED);
   }
 
   Reply submit(Request request) {

@@ -73,6 +73,9 @@ public final class DataFormat {
   }
 
   private static int read(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return UNNUMBERED;
+    }
     Path file = folder.resolve(FILE_NAME);
     String text;
     try (InputStream in = Files.newInputStream(file)) {

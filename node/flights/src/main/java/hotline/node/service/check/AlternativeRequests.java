@@ -17,8 +17,8 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.message.PlaceText;
-import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.SortieReader;
+import hotline.node.service.notice.VolumeViews;
 import hotline.node.service.plan.FlightAdvisor;
 import hotline.node.service.plan.MovedLevels;
 import hotline.text.Sentence;
@@ -107,7 +107,7 @@ final class AlternativeRequests {
 
   private static List<NoticeRequest.Volume> toRequestVolumes(List<ExactVolume> volumes) {
     return volumes.stream()
-        .map(each -> FieldReader.toExactRequestVolume(NoticeService.toVolumeView(0, each)))
+        .map(each -> FieldReader.toExactRequestVolume(VolumeViews.toVolumeView(0, each)))
         .toList();
   }
 

@@ -10,7 +10,7 @@ import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
-import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.VolumeViews;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,7 +102,7 @@ final class AmendmentWording {
             List.of(),
             entered.where());
       }
-      FlightParts parts = new FlightParts(NoticeService.toVolumeViews(planned));
+      FlightParts parts = new FlightParts(VolumeViews.toVolumeViews(planned));
       long endUs =
           planned.stream().mapToLong(each -> each.volume().times().endUs()).max().orElseThrow();
       return new Version(

@@ -20,7 +20,7 @@ import hotline.node.service.life.FlightLives;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.LinkedFlights;
-import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.VolumeViews;
 import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.text.Sentence;
 import java.io.IOException;
@@ -115,7 +115,7 @@ public final class ObstacleFinder {
                 keepOut.id(),
                 true,
                 context.keepOuts().nameOf(keepOut.id(), keepOut.party()),
-                NoticeService.toVolumeViews(volumes),
+                VolumeViews.toVolumeViews(volumes),
                 choices(flight, search)));
       }
     }
@@ -138,7 +138,7 @@ public final class ObstacleFinder {
                   other.entity().hex(),
                   false,
                   name,
-                  NoticeService.toVolumeViews(volumes),
+                  VolumeViews.toVolumeViews(volumes),
                   choices(flight, search)));
         }
       }
@@ -242,7 +242,7 @@ public final class ObstacleFinder {
       return Micros.toInstant(sortie.startUs());
     }
     Instant start =
-        new FlightParts(NoticeService.toVolumeViews(flight.airspace().flown().volumes())).start();
+        new FlightParts(VolumeViews.toVolumeViews(flight.airspace().flown().volumes())).start();
     NoticeRequest.Declare entered = flight.entered();
     return entered != null
             && entered.route() != null

@@ -68,7 +68,7 @@ final class BroadFlights {
     List<String> squares = GridBlocks.designatorsOf(airspace.declared());
     TimeInterval times = GridBlocks.spanOf(airspace.declared());
     return new BroadViews.BroadFlight(
-        NoticeService.toVolumeViews(
+        VolumeViews.toVolumeViews(
             airspace.privateRoute().map(FlownRoute::volumes).orElse(List.of())),
         squares,
         Sentence.of(
@@ -97,7 +97,7 @@ final class BroadFlights {
         ? preview
         : preview.withBlocks(
             new BroadViews.BroadPreview(
-                NoticeService.toVolumeViews(airspace.declared()),
+                VolumeViews.toVolumeViews(airspace.declared()),
                 toView(airspace, null),
                 caveatsOf(flight),
                 exceptionsFor(flight.notice().category(), flight.terms()),

@@ -155,7 +155,7 @@ final class EnteredFlightViews {
     FlightAirspace previous = store.ownAirspace(previousVersion(entry.notice()));
     return Stream.of(previous.flown().volumes(), previous.declared())
         .map(volumes ->
-            NoticeService.toVolumeViews(volumes).stream()
+            VolumeViews.toVolumeViews(volumes).stream()
                 .map(FieldReader::toExactRequestVolume)
                 .toList())
         .anyMatch(entry.request().volumes()::equals);

@@ -1,13 +1,9 @@
 package hotline.node.service.notice;
 
-import hotline.airspace.Circle;
 import hotline.airspace.Extent;
-import hotline.airspace.Footprint;
 import hotline.airspace.HeightBand;
-import hotline.airspace.Outline;
 import hotline.alarms.TitleNames;
 import hotline.api.Reply;
-import hotline.api.input.DeclaredPath;
 import hotline.api.query.LineQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.Crossing;
@@ -45,7 +41,6 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.life.FlightLives;
-import hotline.node.service.terms.TermsService;
 import hotline.record.cbor.Decoded;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
@@ -61,7 +56,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -357,9 +351,9 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         terms.filter(known -> shortNotice.isLate(notice, known)).isPresent(),
         terms.map(known -> coverageByPartyConditions(notice, flown, known, now)).orElse(List.of()),
         own
-            ? toVolumeViews(airspace.declared())
+            ? VolumeViews.toVolumeViews(airspace.declared())
             : disclosed.entrySet().stream()
-                .map(each -> toVolumeView(each.getKey(), each.getValue()))
+                .map(each -> VolumeViews.toVolumeView(each.getKey(), each.getValue()))
                 .toList(),
         CompactViews.cellTokens(
             notice.extents().stream().flatMapToLong(extent -> LongStream.of(extent.cells().ids()))),
@@ -521,29 +515,5 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     } catch (IOException e) {
       return Map.of();
     }
-  }
-
-  public static List<FlightViews.Volume> toVolumeViews(List<ExactVolume> volumes) {
-    return IntStream.range(0, volumes.size())
-        .mapToObj(i -> toVolumeView(i, volumes.get(i)))
-        .toList();
-  }
-
-  public static FlightViews.Volume toVolumeView(int volumeIndex, ExactVolume exactVolume) {
-    Footprint footprint = exactVolume.volume().footprint();
-    return new FlightViews.Volume(
-        volumeIndex,
-        switch (footprint) {
-          case Circle circle -> TermsService.toLatLngNanodegrees(List.of(circle.centre()));
-          case Outline outline -> TermsService.toLatLngNanodegrees(outline.vertices());
-        },
-        switch (footprint) {
-          case Circle circle -> circle.radiusMm();
-          case Outline _ -> null;
-        },
-        PlaceText.describeBand(exactVolume.volume().heights()),
-        Micros.toInstant(exactVolume.volume().times().startUs()),
-        Micros.toInstant(exactVolume.volume().times().endUs()),
-        DeclaredPath.toLines(exactVolume.path()));
   }
 }

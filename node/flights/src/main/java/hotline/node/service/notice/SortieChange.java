@@ -1,7 +1,6 @@
 package hotline.node.service.notice;
 
 import hotline.airspace.Circle;
-import hotline.airspace.Datum;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
@@ -25,7 +24,6 @@ import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.node.service.notice.SortieSteps.Step;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,10 +41,6 @@ final class SortieChange {
   private static final long MINUTE_US = 60 * SECOND_US;
   private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
   private static final long MINUTES_MAX = 12 * 60;
-
-  // A level outside these limits is a typing error, and must not be read out to a pilot.
-  private static final long LEVEL_MIN_FEET = 1_000;
-  private static final long LEVEL_MAX_FEET = 75_000;
 
   /** A leg is not divided this near to its ends. */
   private static final long PART_MIN_US = 10 * SECOND_US;
@@ -151,7 +145,7 @@ final class SortieChange {
   }
 
   private Result changeLevel() {
-    String level = requiredLevel();
+    String level = TypedLevel.require(request.level(), bands);
     int present = presentAirborneLeg();
     if (legAt(atUs) > endOfStay(present)) {
       throw new BadInput("change.not-flying");
@@ -326,7 +320,7 @@ final class SortieChange {
         request.change() == FlightChange.DIVERT
             && request.level() != null
             && !request.level().isBlank();
-    String level = hasLevel ? requiredLevel() : left.level();
+    String level = hasLevel ? TypedLevel.require(request.level(), bands) : left.level();
     steps.subList(first, steps.size()).clear();
     steps.add(
         from.equals(position)
@@ -450,32 +444,6 @@ final class SortieChange {
       steps.set(stay, steps.get(stay).lasting(untilUs - leg.startUs()));
       flown = edited.build(bands, terms);
     }
-  }
-
-  private String requiredLevel() {
-    Map<Item, String> options = new EnumMap<>(Item.class);
-    String typed = Objects.requireNonNullElse(request.level(), "");
-    Map<Item, String> items =
-        typed.matches("(?s).*[\\[\\]\\n].*") ? Map.of() : SortieText.parseItems(typed, options);
-    String level = items.get(Item.LEVEL);
-    if (level == null || items.size() > 1 || !options.isEmpty()) {
-      throw new BadInput("change.level");
-    }
-    // An error that is found here is not attributed to a point of the route.
-    List<Heights> limits =
-        SortieText.limitsOf(level).stream()
-            .map(each -> bands.input().height(each))
-            .map(each -> new Heights(each.datum(), each.value(), each.value()))
-            .toList();
-    Heights upper = limits.getLast();
-    if (upper.datum() == limits.getFirst().datum() && upper.ceiling() < limits.getFirst().floor()) {
-      throw new BadInput("change.level.order");
-    }
-    if (upper.ceilingFeet() > LEVEL_MAX_FEET
-        || (upper.datum() == Datum.STANDARD_PRESSURE && upper.ceilingFeet() < LEVEL_MIN_FEET)) {
-      throw new BadInput("change.level.range");
-    }
-    return level;
   }
 
   private int presentAirborneLeg() {

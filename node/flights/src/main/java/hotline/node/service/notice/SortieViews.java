@@ -57,7 +57,7 @@ public final class SortieViews {
   }
 
   private static List<FlightViews.Volume> staysOf(Sortie sortie) {
-    return NoticeService.toVolumeViews(
+    return VolumeViews.toVolumeViews(
         sortie.pieces().stream()
             .filter(each -> sortie.legs().get(each.leg()).isStay())
             .filter(each -> !sortie.legs().get(each.leg()).isOnGround())

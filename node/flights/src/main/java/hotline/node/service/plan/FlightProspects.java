@@ -20,8 +20,8 @@ import hotline.line.disclosure.Extents;
 import hotline.line.terms.Planning;
 import hotline.line.terms.Terms;
 import hotline.node.service.guidance.TerrainConstraints;
-import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.TrafficCollector;
+import hotline.node.service.notice.VolumeViews;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.util.Comparator;
@@ -270,7 +270,7 @@ final class FlightProspects {
     return new Picture(
         changed,
         TimeUnit.MICROSECONDS.toSeconds(delayUs),
-        NoticeService.toVolumeViews(route),
+        VolumeViews.toVolumeViews(route),
         OutlookShapes.spansOf(
             Stream.concat(route.stream(), FlightDelay.delayed(route, delayUs).stream())),
         moved.isBroad() ? OutlookShapes.spansOf(moved.declared().stream()) : List.of(),

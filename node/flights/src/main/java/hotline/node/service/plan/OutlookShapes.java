@@ -15,7 +15,7 @@ import hotline.flight.RegionContact;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
-import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.VolumeViews;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ final class OutlookShapes {
         byTime.stream().noneMatch(each -> each.finding().isAsDeclared()),
         periods,
         joined(byTime.stream().map(each -> spanOf(each.times(), each.other().heights()))),
-        NoticeService.toVolumeViews(
+        VolumeViews.toVolumeViews(
             byTime.stream()
                 .map(RegionContact::other)
                 .distinct()

@@ -19,7 +19,7 @@ import hotline.node.service.common.AttributionViews;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.DisclosedVolumeVerifier;
-import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.VolumeViews;
 import hotline.record.statement.StatementId;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -197,7 +197,7 @@ final class ExhibitViews {
               Micros.toInstant(committedUs),
               DisclosureCheck.HOLDS,
               null,
-              NoticeService.toVolumeView(opening.volumeIndex(), exact));
+              VolumeViews.toVolumeView(opening.volumeIndex(), exact));
       case DisclosedVolumeVerifier.Verdict.Mismatch(Sentence reason) ->
           unverifiedDisclosureContent(
               Sentence.of("exhibit-text.volume", opening.volumeIndex(), notice),

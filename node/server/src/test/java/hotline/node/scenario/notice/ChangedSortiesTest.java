@@ -2,79 +2,27 @@ package hotline.node.scenario.notice;
 
 import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.SOUTH;
-import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static hotline.node.scenario.notice.FlownLine.place;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.query.LineApi;
-import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.query.TakeOffApi.TakeOffStage;
 import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.NoticeRequest.ChangeInFlight;
-import hotline.api.request.RecordRequest;
-import hotline.api.request.StatusRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.api.request.TakeOffWords;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.testkit.GateTest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Changes North's sortie HAWK1 in flight on two real nodes, mostly after a late or early take-off.
- * It is planned to leave at 900 s, and flies 5 NM a minute.
- */
+/** Changes a sortie in flight, mostly after a late or early take-off. */
 @GateTest
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ChangedSortiesTest {
-  private static final int PLANNED_S = 900;
-  private static final String TAKE_OFF =
-      place(0, 0) + " [take off 500 ft, 300 kt, rate 3000 ft/min] to ";
-  private static final String HOME = place(0, 0) + " [land 500 ft]";
-  private static final String TRANSIT = TAKE_OFF + place(0, 200) + " [FL200, land 500 ft]";
-
-  /** Holds 50 NM north from 600 s to 2,400 s after its take-off. */
-  private static final String PATROL =
-      TAKE_OFF + place(0, 50) + " [FL200, stay 30 min, 8 NM] to " + HOME;
-
-  /** Is on the ground 50 NM north from 600 s to 1,800 s after its take-off. */
-  private static final String TURN_AROUND =
-      TAKE_OFF
-          + place(0, 50)
-          + " [FL100, land 500 ft, stay 20 min] to "
-          + place(0, 0)
-          + " [FL100, land 500 ft]";
-
-  private FlownLine line;
-  private String hawk = "";
-
-  @BeforeAll
-  void startLine(@TempDir Path folder) throws IOException {
-    line = new FlownLine(folder);
-  }
-
-  @BeforeEach
-  void beginSituation() {
-    line.beginSituation();
-  }
-
-  @AfterAll
-  void stopLine() throws IOException {
-    line.close();
-  }
-
+class ChangedSortiesTest extends SortieInFlight {
   @Test
   void climbOfALateSortieMeetsAFlightAtItsRealPlace() {
     leaves(TRANSIT, 1_380);
@@ -429,175 +377,5 @@ class ChangedSortiesTest {
 
     assertThat(line.api(NORTH).submit(level("FL240")).done()).isFalse();
     assertThat(line.ready(NORTH, hawk).options().getFirst().words()).hasToString("Take off now");
-  }
-
-  @Test
-  void diversionCancelsAClimbThatThePilotHasBeenTold() throws IOException {
-    tellClimbForLater();
-    line.restart(NORTH);
-
-    assertThat(check(divert(100, 50)).cautions().toString()).contains("already been told", "FL240");
-    accept();
-    assertThat(phrase())
-        .contains("cancel the instruction for", "divert direct to")
-        .endsWith("maintain flight level 200");
-  }
-
-  @Test
-  void departureFromTheHoldSaysThatAToldClimbBeginsAtOnce() {
-    tellClimbForLater();
-    make(new ChangeInFlight(hawk, FlightChange.LEAVE));
-
-    assertThat(phrase())
-        .containsSubsequence(
-            "cancel the instruction for", "maintain flight level 240", "leave the hold");
-  }
-
-  @Test
-  void longerStayKeepsAClimbThatThePilotHasBeenTold() {
-    tellClimbForLater();
-    make(stay(10));
-
-    assertThat(phrase()).doesNotContain("cancel");
-    assertOccupied(0, 50, "FL240", 3_000);
-  }
-
-  /** Lets the holding sortie wait for a crossing flight before it climbs, and tells the pilot. */
-  private void tellClimbForLater() {
-    leaves(PATROL, PLANNED_S);
-    var _ = line.declare(SOUTH, line.crossing("CROW1", 50, "FL230", 1_900));
-    line.advanceTo(2_000);
-    assertThat(check(level("FL240")).result()).isEqualTo(TakeOffResult.WAIT);
-    var _ = line.press(NORTH, new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.WAIT, null));
-    var told = line.api(NORTH).guidance().pilotInstructions().getFirst();
-    var _ = line.press(NORTH, new NoticeRequest.ConfirmInstructions(List.of(told.id())));
-    assertThat(line.api(NORTH).guidance().pilotInstructions()).isEmpty();
-  }
-
-  private String phrase() {
-    return line.api(NORTH).guidance().pilotInstructions().getFirst().phrase().toString();
-  }
-
-  @Test
-  void changesQueueWhileTheHostIsAwayAndACheckDoesNotEndTheirAlarm() {
-    leaves(PATROL, PLANNED_S);
-    line.advanceTo(2_000);
-    LineApi north = line.api(NORTH);
-    var now = new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, null);
-    var _ = assertSucceeded(north.submit(new RecordRequest.Sequencer(false)));
-    var _ = assertSucceeded(north.submit(level("FL250")));
-    var _ = assertSucceeded(north.submit(now));
-    line.pair.runFor(Duration.ofSeconds(15));
-
-    var _ = assertSucceeded(north.submit(divert(100, 50)));
-    assertThat(north.departures().takeOffs())
-        .extracting(each -> each.stage().name())
-        .containsExactlyInAnyOrder("CHANGE_CHECKED", "CHANGE_NOT_RECORDED");
-    var _ = assertSucceeded(north.submit(now));
-    assertThat(phrase()).contains("flight level 250", "divert direct to");
-
-    var _ = line.press(NORTH, new RecordRequest.Sequencer(true));
-    assertThat(line.api(SOUTH).notices().notice(hawk).orElseThrow().version()).isEqualTo(3);
-    assertThat(north.departures().takeOffs()).isEmpty();
-    assertOccupied(50, 50, "FL250", 2_630);
-  }
-
-  @Test
-  void impossibleLevelIsRefusedWithItsReason() {
-    leaves(PATROL, PLANNED_S);
-    line.advanceTo(2_000);
-
-    for (String level : List.of("FL999", "FL000")) {
-      assertThat(line.api(NORTH).submit(level(level)).sentence())
-          .hasToString("Enter a level from FL010 to FL750.");
-    }
-    assertThat(line.api(NORTH).submit(level("FL250-230")).sentence().toString())
-        .startsWith("Enter the lower level");
-  }
-
-  private NoticeRequest.Declare sortie(String legs) {
-    return sortie(legs, PLANNED_S);
-  }
-
-  private NoticeRequest.Declare sortie(String legs, int startS) {
-    return NoticeRequest.Declare.builder("transit")
-        .label("HAWK1")
-        .route(
-            new NoticeRequest.Route(
-                List.of(legs), null, null, null, line.at(startS).toString(), null, null))
-        .build();
-  }
-
-  private void leaves(String legs, int atS) {
-    hawk = line.declare(NORTH, sortie(legs));
-    line.flyingAt(atS, NORTH, hawk);
-  }
-
-  private void leavesBroad(String legs, int atS) {
-    hawk = line.declare(NORTH, sortie(legs).toBuilder().broad(true).build());
-    line.flyingAt(atS, NORTH, hawk);
-    var _ = line.press(NORTH, new NoticeRequest.CorrectTakeOff(hawk, line.at(atS).toString()));
-  }
-
-  private ChangeInFlight level(String level) {
-    return new ChangeInFlight(hawk, FlightChange.LEVEL, level, true, null, null);
-  }
-
-  private ChangeInFlight stay(long minutes) {
-    return new ChangeInFlight(hawk, FlightChange.STAY, null, null, minutes, null);
-  }
-
-  private ChangeInFlight divert(double eastNm, double northNm) {
-    return new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, place(eastNm, northNm));
-  }
-
-  private TakeOffAnswer check(ChangeInFlight change) {
-    var _ = line.press(NORTH, change);
-    return Objects.requireNonNull(
-        line.api(NORTH).departures().takeOff(hawk).orElseThrow().answer());
-  }
-
-  private void accept() {
-    var _ = line.press(NORTH, new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, null));
-  }
-
-  private void make(ChangeInFlight change) {
-    var _ = check(change);
-    accept();
-  }
-
-  private void state(PartyState state) {
-    var _ = line.press(SOUTH, new StatusRequest.State(state, null, null, "Test."));
-  }
-
-  /** Returns a flight of 2 NM that passes a place at a time. */
-  private NoticeRequest.Declare flight(
-      String label, double eastNm, double northNm, String level, int atS) {
-    return NoticeRequest.Declare.builder("transit")
-        .label(label)
-        .route(
-            new NoticeRequest.Route(
-                List.of(place(eastNm - 1, northNm), place(eastNm + 1, northNm)),
-                level,
-                null,
-                null,
-                line.at(atS - 12).toString(),
-                null,
-                "300 kt"))
-        .build();
-  }
-
-  private void assertOccupied(double eastNm, double northNm, String level, int atS) {
-    var answer =
-        line.api(SOUTH).flightChecks().checkFlight(flight("CROW9", eastNm, northNm, level, atS));
-    assertThat(answer.free()).as("%s, %s at %d s is free", eastNm, northNm, atS).isFalse();
-  }
-
-  private void assertFree(double eastNm, double northNm, String level, int atS) {
-    var answer =
-        line.api(SOUTH).flightChecks().checkFlight(flight("CROW9", eastNm, northNm, level, atS));
-    assertThat(answer.free())
-        .as("%s, %s at %d s: %s", eastNm, northNm, atS, answer.summary())
-        .isTrue();
   }
 }
