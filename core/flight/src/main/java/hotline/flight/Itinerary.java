@@ -29,6 +29,9 @@ public final class Itinerary {
   /** The time before the end in which at least one report of a slow radar arrives. */
   private static final long ARRIVAL_US = 15_000_000;
 
+  /** How long after it has left its leg an aircraft in an orbit or a hold may be flying back. */
+  private static final long TURN_US = 120_000_000;
+
   private static final double BEYOND_LEG_MAX_MM = 500_000;
   private static final long OFF_PATH_MIN_MM = 1_852_000;
   private static final int OFF_TRACK_MAX_MILLIDEGREES = 45_000;
@@ -168,6 +171,33 @@ public final class Itinerary {
     return !segments.isEmpty()
         && stays.stream().allMatch(each -> each.leg < segments.getLast().leg)
         && atUs - progress.delayUs() >= segments.getLast().to.timeUs() - ARRIVAL_US;
+  }
+
+  /**
+   * Returns whether a new progress may be due to a mere turn. An aircraft that circles on its way
+   * out seems for a moment to be on its way back, and to be early by all that lies between.
+   */
+  public boolean mayBeTurning(Progress last, long lastUs, Progress next, long nextUs) {
+    return nextUs - lastUs < TURN_US
+        && next.delayUs() < last.delayUs() - LAP_MIN_US
+        && segmentAt(lastUs - last.delayUs())
+            .filter(each -> each.leg == last.leg && nextUs - last.delayUs() < each.to.timeUs())
+            .isPresent();
+  }
+
+  /** Returns whether an aircraft that has some progress at a time is approaching its origin. */
+  public boolean isReturning(Progress progress, long atUs) {
+    return segmentAt(atUs - progress.delayUs())
+        .filter(each -> {
+          Position origin = segments.getFirst().from.position();
+          return origin.distanceMm(each.to.position()) < origin.distanceMm(each.from.position());
+        })
+        .isPresent();
+  }
+
+  /** Returns the last straight leg that a punctual aircraft has begun by a time. */
+  private Optional<Segment> segmentAt(long plannedUs) {
+    return segments.reversed().stream().filter(each -> each.from.timeUs() <= plannedUs).findFirst();
   }
 
   /**

@@ -176,7 +176,10 @@ public record FlightLife(
     return track.leftBase()
         && switch (press) {
           case null -> true;
-          case TookOff takeOff -> Math.abs(sinceUs - takeOff.atUs()) <= AGREEING_US;
+          // After an uncertain report, the aircraft may have taxied or waited for any time.
+          case TookOff takeOff ->
+              sinceUs >= takeOff.atUs() - AGREEING_US
+                  && (sinceUs <= takeOff.atUs() + AGREEING_US || !takeOff.isCertain());
           case TimeUnknown unknown -> sinceUs <= unknown.madeUs() + AGREEING_US;
           case WaitAccepted wait ->
               wait.madeUs() < sinceUs && sinceUs >= wait.takeOffUs() - WAIT_LEAD_US;

@@ -26,6 +26,7 @@ import hotline.safetynet.flight.PositionFix;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.io.IOException;
 import java.util.List;
@@ -34,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,8 @@ final class FollowingSteps {
   /** How often the node amends one flight because of its track. */
   static final int AMENDMENTS_MAX = 12;
 
+  private static final long MINUTE_US = 60_000_000;
+
   /** How long every aircraft must be reported on the ground before its flight is ended. */
   private static final long ON_GROUND_US = 180_000_000;
 
@@ -52,6 +56,9 @@ final class FollowingSteps {
 
   /** How much earlier than its measured delay suggests an aircraft may land. */
   private static final long LANDING_EARLY_MAX_US = 300_000_000;
+
+  /** How far from its leader a member may be, and still share the leader's delay. */
+  private static final long FORMATION_MM = TypedDistance.NAUTICAL_MILE_MM;
 
   /** The kinds of statement that the node signs for a flight. */
   enum Kind {
@@ -183,7 +190,8 @@ final class FollowingSteps {
     }
     Track track = Objects.requireNonNull(leader.track());
     // Anybody can broadcast a call sign, so such a track may only add to what is declared.
-    boolean isConfirmed = life.press() instanceof TookOff || isMeasured(track);
+    boolean isConfirmed =
+        (life.press() instanceof TookOff takeOff && takeOff.isCertain()) || isMeasured(track);
     long nowUs = Micros.fromInstant(context.clock().instant());
     if (life.tracking() == FlightLife.Tracking.LANDED) {
       return Optional.of(new Step(Kind.END))
@@ -199,7 +207,11 @@ final class FollowingSteps {
     if (flight.state() == NoticeState.ACCEPTED) {
       return Optional.of(new Step(Kind.ACTIVATE));
     }
-    long lateUs = FlightDelay.roundedUs(delay.route(), delay.us(), terms.separation());
+    // The flight has been activated for this aircraft, so it is amended however late that is.
+    long lateUs =
+        delay.us() > FlightDelay.DELAY_MAX_US
+            ? MINUTE_US * Math.round((double) delay.us() / MINUTE_US)
+            : FlightDelay.roundedUs(delay.route(), delay.us(), terms.separation());
     // An instruction for a fixed time would no longer match a flight that has been shifted.
     if (lateUs == 0
         || life.automaticAmendments() >= AMENDMENTS_MAX
@@ -208,10 +220,31 @@ final class FollowingSteps {
     }
     Integer stay = delay.overstayedStay();
     long shiftUs = stay == null ? lateUs : FlightDelay.longerStayUs(lateUs);
-    return isConfirmed
+    return isConfirmed && (stay != null || isTogether(flight, track))
         ? Optional.of(new Step(Kind.AMEND, Timing.exactly(shiftUs), stay))
         : FlightDelay.keepingDeclaredTimes(delay.route(), shiftUs, terms.separation())
             .map(timing -> new Step(Kind.AMEND, timing, null));
+  }
+
+  /** Returns whether every aircraft of a flight that has a position is beside the leader. */
+  private boolean isTogether(Notice flight, Track leader) {
+    Position lead = positionOf(Objects.requireNonNull(leader.place()));
+    return claimsOf(flight, traffic.get().flights().strips()).stream()
+        .flatMap(each -> Stream.ofNullable(each.aircraft().track()))
+        .flatMap(each -> Stream.ofNullable(each.place()))
+        .allMatch(each -> positionOf(each).distanceMm(lead) <= FORMATION_MM);
+  }
+
+  private static Position positionOf(Place place) {
+    return new Position(place.latNanodegrees(), place.lngNanodegrees());
+  }
+
+  private static List<Strips.Claim> claimsOf(Notice flight, Strips strips) {
+    String id = flight.entity().hex();
+    return strips.claims().entrySet().stream()
+        .filter(each -> id.equals(each.getKey().flight()))
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   private static boolean isMeasured(Track track) {
@@ -265,12 +298,7 @@ final class FollowingSteps {
       return OptionalLong.empty();
     }
     Strips strips = traffic.get().flights().strips();
-    String id = flight.entity().hex();
-    List<Strips.Claim> aircraft =
-        strips.claims().entrySet().stream()
-            .filter(each -> id.equals(each.getKey().flight()))
-            .map(Map.Entry::getValue)
-            .toList();
+    List<Strips.Claim> aircraft = claimsOf(flight, strips);
     long dueUs = measured.arrivalUs() + seen.realStartUs() - measured.startUs();
     boolean areAllThere =
         aircraft.size() > store.aircraftIdentifiers().membersOf(flight.entity()).size()

@@ -286,20 +286,15 @@ final class MeasuredDelays {
                 .orElse(null);
     return itinerary
         .measure(fix, last, terms.separation())
+        .filter(next ->
+            known == null || !itinerary.mayBeTurning(known.progress, known.foundUs, next, nowUs))
         .map(progress ->
             new Delay(
                 flight,
                 airspace.flown(),
                 progress,
                 toSighting(
-                    flight,
-                    airspace.flown(),
-                    track,
-                    fix,
-                    progress,
-                    known,
-                    itinerary.departureUs().isPresent(),
-                    picture),
+                    flight, airspace.flown(), track, fix, progress, known, itinerary, picture),
                 nowUs));
   }
 
@@ -311,7 +306,7 @@ final class MeasuredDelays {
       Itinerary.Fix fix,
       Progress progress,
       @Nullable Delay known,
-      boolean hasDeparture,
+      Itinerary itinerary,
       TrafficPicture picture) {
     long strip =
         picture.flights().strips().all().stream()
@@ -321,13 +316,15 @@ final class MeasuredDelays {
             .orElse(-1);
     FlightLife life = notices.lives().lifeOf(flight.entity());
     Seen first = known != null ? known.sighting : life.seen();
-    if (first != null && first.strip() != strip) {
-      first = null;
-    }
     boolean isAtBase =
-        hasDeparture
+        itinerary.departureUs().isPresent()
+            && !itinerary.isReturning(progress, fix.atUs())
             && fix.position().distanceMm(route.origin()) <= BASE_RADIUS_MM
             && progress.leg() <= 1;
+    // An aircraft that has arrived, or has taken off in the other direction, may set out later.
+    if (first != null && (first.strip() != strip || (isAtBase && !first.leftBase()))) {
+      first = null;
+    }
     return new Seen(
         strip,
         track.mainId(),
