@@ -2,7 +2,6 @@ package hotline.simulator.sky;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.api.query.FlightAttentionApi.LateFlight;
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffResult;
@@ -64,6 +63,7 @@ class RealTimeScenesTest extends CrossingScenes {
   @Test
   void delayOutlastsAMoveAnAmendmentAndARestart() {
     String hawk = declare(longFlight("HAWK1", 10));
+    var planned = own(hawk);
     scene.playUntil(370);
     activate(hawk);
     scene.north.submits(new NoticeRequest.Shift(hawk, 1_000L, 0L, null, null, true));
@@ -71,7 +71,9 @@ class RealTimeScenesTest extends CrossingScenes {
     scene.restartNorth();
     scene.playUntil(380);
 
-    assertThat(lateFlights()).extracting(LateFlight::seconds).containsExactly(360L);
+    // Either time may be meant, so the node has declared both.
+    assertThat(own(hawk).start()).isBeforeOrEqualTo(planned.start());
+    assertThat(own(hawk).end()).isAfterOrEqualTo(planned.end().plusSeconds(360));
     scene.playUntil(970);
     assertThat(ready(scene.north, declare(flight("NEXT1", "FL200", 970, 90))).reasons().toString())
         .contains("HAWK1 is in the way");

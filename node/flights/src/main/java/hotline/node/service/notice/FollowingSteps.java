@@ -191,7 +191,7 @@ final class FollowingSteps {
     Track track = Objects.requireNonNull(leader.track());
     // Anybody can broadcast a call sign, so such a track may only add to what is declared.
     boolean isConfirmed =
-        (life.press() instanceof TookOff takeOff && takeOff.isCertain()) || isMeasured(track);
+        (life.press() instanceof TookOff takeOff && takeOff.isCertain()) || track.isMeasured();
     long nowUs = Micros.fromInstant(context.clock().instant());
     if (life.tracking() == FlightLife.Tracking.LANDED) {
       return Optional.of(new Step(Kind.END))
@@ -245,10 +245,6 @@ final class FollowingSteps {
         .filter(each -> id.equals(each.getKey().flight()))
         .map(Map.Entry::getValue)
         .toList();
-  }
-
-  private static boolean isMeasured(Track track) {
-    return track.isMeasured() || track.address() == null;
   }
 
   /**
