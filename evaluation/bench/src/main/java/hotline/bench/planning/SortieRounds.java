@@ -17,7 +17,7 @@ import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.service.guidance.TerrainConstraints;
-import hotline.node.service.notice.SortieReader;
+import hotline.node.service.sortie.SortieReader;
 import hotline.planner.Displacement;
 import hotline.planner.MoveConstraints;
 import hotline.planner.MoveLimits;

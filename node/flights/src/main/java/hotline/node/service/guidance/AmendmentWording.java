@@ -10,7 +10,7 @@ import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
-import hotline.node.service.notice.VolumeViews;
+import hotline.node.service.sortie.VolumeViews;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;

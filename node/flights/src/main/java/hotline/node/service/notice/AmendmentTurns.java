@@ -46,7 +46,7 @@ public final class AmendmentTurns {
   /** The number of checked moves whose submission has finished. */
   private final AtomicLong moveCount = new AtomicLong();
 
-  AmendmentTurns(ServiceContext context, NoticeService noticeService) {
+  public AmendmentTurns(ServiceContext context, NoticeService noticeService) {
     this.context = context;
     this.noticeService = noticeService;
   }
@@ -181,7 +181,7 @@ public final class AmendmentTurns {
     return Reply.refused(RefusalCodes.AMENDMENT_WAITS, Sentence.of("notice.amendment-waits"));
   }
 
-  boolean hasDeclarationInOutbox(EntityId entity) {
+  public boolean hasDeclarationInOutbox(EntityId entity) {
     return WaitingNotices.of(context.outbox(), entity).stream()
         .anyMatch(NoticeBody.Declare.class::isInstance);
   }

@@ -26,6 +26,8 @@ import hotline.node.details.DetailLoop;
 import hotline.node.message.PlaceText;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.conflict.ConflictViews;
+import hotline.node.service.sortie.VolumeViews;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Instant;
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Tells an officer what a broad flight hides and costs, from what this node already knows. It sends
  * nothing, because a question about the route would reveal it.
  */
-final class BroadFlights {
+public final class BroadFlights {
   private enum RouteResult {
     CLEAR,
     CONFLICT,
@@ -53,7 +55,7 @@ final class BroadFlights {
   private final PrivateStore store;
   private final NoticeService notices;
 
-  BroadFlights(
+  public BroadFlights(
       ViewContext context,
       DetailExchange detailExchange,
       PrivateStore store,
@@ -85,13 +87,13 @@ final class BroadFlights {
   }
 
   /** Says that a flight is broad, and names the rules that it fails for that reason. */
-  Sentence describe(DraftedFlight flight) {
+  public Sentence describe(DraftedFlight flight) {
     return Sentence.of("broad.declared", toView(flight.airspace(), null).words())
         .followedBy(Sentence.join(" ", caveatsOf(flight)));
   }
 
   /** Adds to a preview what applies only to a broad flight. */
-  NoticePreview complete(NoticePreview preview, DraftedFlight flight) {
+  public NoticePreview complete(NoticePreview preview, DraftedFlight flight) {
     FlightAirspace airspace = flight.airspace();
     return !airspace.isBroad()
         ? preview
@@ -142,7 +144,7 @@ final class BroadFlights {
   }
 
   /** Previews making a flight exact. The result is empty unless it is broad and has its route. */
-  Optional<BroadViews.ExactPreview> previewExact(Notice flight, ConflictViews conflicts) {
+  public Optional<BroadViews.ExactPreview> previewExact(Notice flight, ConflictViews conflicts) {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     Terms terms = context.terms().orElse(null);
     if (terms == null || airspace.privateRoute().isEmpty()) {

@@ -26,7 +26,7 @@ public final class DeclaredExtents {
    * cells although it has not changed its place. The rules refuse that during a suspension, so the
    * flight then retains the cells that it had.
    */
-  static List<Extent> of(
+  public static List<Extent> of(
       ViewContext context, EntityId flight, DeclaredVolumes volumes, Terms terms) {
     List<Extent> usual = Extents.enclosing(volumes, terms.granularity()).list();
     long nowUs = Micros.fromInstant(context.clock().instant());

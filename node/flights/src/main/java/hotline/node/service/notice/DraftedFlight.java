@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record DraftedFlight(
     Notice notice, FlightAirspace airspace, Sentence readBack, Terms terms, boolean hasWay) {
-  DraftedFlight withWay(boolean isAdded) {
+  public DraftedFlight withWay(boolean isAdded) {
     return new DraftedFlight(notice, airspace, readBack, terms, isAdded);
   }
 

@@ -41,6 +41,8 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.life.FlightLives;
+import hotline.node.service.sortie.EnteredFlightViews;
+import hotline.node.service.sortie.VolumeViews;
 import hotline.record.cbor.Decoded;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
@@ -264,7 +266,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   }
 
   /** Submits a notice statement. If it is refused as stale, it is signed and submitted again. */
-  Reply submit(NoticeBody body) {
+  public Reply submit(NoticeBody body) {
     Reply reply = context.statements().submit(body);
     for (int tries = 1;
         tries < AmendmentTurns.STALE_SUBMIT_ATTEMPTS_MAX && AmendmentTurns.isRefusedAsStale(reply);
@@ -307,7 +309,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
    *
    * @param conflictCount the number of other parties' notices that conflict with it
    */
-  FlightViews.Notice viewForOtherParties(DraftedFlight draft, int conflictCount) {
+  public FlightViews.Notice viewForOtherParties(DraftedFlight draft, int conflictCount) {
     Notice notice = draft.notice();
     MessagingViews.Delivery delivery =
         new MessagingViews.Delivery(
@@ -405,7 +407,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   /**
    * Returns the crossings of agreed lines that these volumes would make if they were declared now.
    */
-  List<Crossing> agreedLineCrossings(NoticeRef draft, List<ExactVolume> volumes, Terms terms) {
+  public List<Crossing> agreedLineCrossings(
+      NoticeRef draft, List<ExactVolume> volumes, Terms terms) {
     return crossingFinder.crossingsOfDraft(
         draft, volumes, Micros.fromInstant(context.clock().instant()), terms);
   }

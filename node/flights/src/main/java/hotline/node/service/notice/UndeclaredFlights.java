@@ -123,7 +123,7 @@ public final class UndeclaredFlights {
   }
 
   /** Returns the label of one of this party's flights, or its reference if it has none. */
-  static String displayName(PrivateStore privateStore, EntityId entity) {
+  public static String displayName(PrivateStore privateStore, EntityId entity) {
     return privateStore
         .label(entity)
         .filter(label -> !label.isBlank())
@@ -131,12 +131,12 @@ public final class UndeclaredFlights {
   }
 
   /** Lists a flight as undeclared because its notice is about to be withdrawn. */
-  void addWithdrawn(Statement notice, Duration timeWaitedForHost) {
+  public void addWithdrawn(Statement notice, Duration timeWaitedForHost) {
     addFlight(notice, timeWaitedForHost, "");
   }
 
   /** Reverses {@link #addWithdrawn}, unless the notice has been refused in the meantime. */
-  void cancelWithdrawal(Statement notice) {
+  public void cancelWithdrawal(Statement notice) {
     synchronized (this) {
       flightsByStatementId.computeIfPresent(
           notice.id().toString(), (_, each) -> each.wasWithdrawn() ? null : each);
@@ -184,7 +184,7 @@ public final class UndeclaredFlights {
    * Updates the list of undeclared flights after one of this party's notices has been recorded.
    * Listed flights with the same name are marked as declared again.
    */
-  void onRecorded(ApplyResult.Recorded recorded) {
+  public void onRecorded(ApplyResult.Recorded recorded) {
     if (recorded.outcome().verdict() != Verdict.ACCEPTED || isEmpty()) {
       return;
     }
@@ -211,7 +211,7 @@ public final class UndeclaredFlights {
   }
 
   /** Returns the statement IDs of the listed flights, oldest first. */
-  synchronized Set<String> flightStatementIds() {
+  public synchronized Set<String> flightStatementIds() {
     return new LinkedHashSet<>(flightsByStatementId.keySet());
   }
 
@@ -220,7 +220,7 @@ public final class UndeclaredFlights {
   }
 
   /** Removes the flight with this statement id, and returns whether it was listed. */
-  boolean remove(String statementId) {
+  public boolean remove(String statementId) {
     synchronized (this) {
       StoredFlight removed = flightsByStatementId.remove(statementId);
       if (removed == null) {
@@ -246,7 +246,7 @@ public final class UndeclaredFlights {
     return Reply.ok(Sentence.of("notice.undeclared.acknowledged")).withStorage(saveIfChanged());
   }
 
-  synchronized List<UndeclaredFlight> flightViews() {
+  public synchronized List<UndeclaredFlight> flightViews() {
     return flightsByStatementId.values().stream()
         .map(each ->
             new UndeclaredFlight(
@@ -287,7 +287,7 @@ public final class UndeclaredFlights {
    * Writes the flights to disk if they have changed, and returns whether they are stored. After a
    * failure, the next call retries.
    */
-  boolean saveIfChanged() {
+  public boolean saveIfChanged() {
     synchronized (undeclaredFlightsFile) {
       if (!hasUnsavedChanges.getAndSet(false)) {
         return true;

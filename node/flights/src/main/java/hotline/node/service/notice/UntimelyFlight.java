@@ -28,10 +28,10 @@ import java.util.Optional;
 public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace) {
 
   private static final long LATE_TOLERANCE_US = Duration.ofSeconds(30).toNanos() / 1_000;
-  static final long HOLD_US = Duration.ofHours(1).toNanos() / 1_000;
+  public static final long HOLD_US = Duration.ofHours(1).toNanos() / 1_000;
 
   /** Returns the untimely flights of all parties in this node's mode. */
-  static List<UntimelyFlight> findAll(ViewContext context) {
+  public static List<UntimelyFlight> findAll(ViewContext context) {
     long nowUs = Micros.fromInstant(context.view().instant());
     Mode mode = context.config().mode();
     List<Notice> outsideTheirTime =
@@ -90,13 +90,13 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
         notice, false, during(last, notice.endUs(), notice.endUs() + HOLD_US));
   }
 
-  static Extents during(List<Extent> extents, long startUs, long endUs) {
+  public static Extents during(List<Extent> extents, long startUs, long endUs) {
     var times = new TimeInterval(startUs, endUs);
     return new Extents(
         extents.stream().map(each -> new Extent(each.cells(), each.heights(), times)).toList());
   }
 
-  boolean isHeldAt(long nowUs) {
+  public boolean isHeldAt(long nowUs) {
     return nowUs < heldAirspace.times().endUs();
   }
 
@@ -106,7 +106,7 @@ public record UntimelyFlight(Notice notice, boolean early, Extents heldAirspace)
   }
 
   /** Returns the notice of a finding as if it had declared the airspace in which it may be met. */
-  static Notice asFlown(Notice notice, KnownTraffic.Finding finding, ViewContext context) {
+  public static Notice asFlown(Notice notice, KnownTraffic.Finding finding, ViewContext context) {
     List<Extent> extents =
         findHeld(context).stream()
             .filter(each ->

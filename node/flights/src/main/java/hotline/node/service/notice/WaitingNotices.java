@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Reads this party's statements about flights that wait in the outbox. */
-final class WaitingNotices {
+public final class WaitingNotices {
   private static final Set<Long> KINDS =
       Set.of(
           (long) Kind.NOTICE.code(),
@@ -21,7 +21,7 @@ final class WaitingNotices {
   private WaitingNotices() {}
 
   /** Returns those about one flight, in the order in which they were signed. */
-  static List<NoticeBody> of(Outbox outbox, EntityId flight) {
+  public static List<NoticeBody> of(Outbox outbox, EntityId flight) {
     return outbox.waitingStatements().stream()
         .filter(each -> KINDS.contains((long) each.header().kind()))
         .flatMap(each -> Body.of(each, NoticeBody.class).stream())
@@ -30,7 +30,7 @@ final class WaitingNotices {
   }
 
   /** Returns the latest version of a flight that has been signed, which may wait in the outbox. */
-  static NoticeRef latestVersionOf(Outbox outbox, Notice recorded) {
+  public static NoticeRef latestVersionOf(Outbox outbox, Notice recorded) {
     return new NoticeRef(
         recorded.entity(),
         of(outbox, recorded.entity()).stream()

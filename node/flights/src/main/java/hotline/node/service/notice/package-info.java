@@ -1,4 +1,4 @@
-/** Declares, amends and ends notices, and detects and displays their conflicts. */
+/** Finds and displays the notices in the record, and signs their changes of state. */
 @NullMarked
 package hotline.node.service.notice;
 

@@ -24,7 +24,7 @@ import hotline.node.base.Threads;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.RateLimitedException;
 import hotline.node.service.common.ViewContext;
-import hotline.node.service.notice.TrafficCollector;
+import hotline.node.service.flown.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
 import hotline.text.Sentence;

@@ -18,7 +18,7 @@ import hotline.line.planning.NoticeVolumes;
 import hotline.node.base.Micros;
 import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
-import hotline.node.service.notice.TrafficCollector;
+import hotline.node.service.flown.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.planner.MoveLimits;
 import hotline.planner.MoveRestrictions;

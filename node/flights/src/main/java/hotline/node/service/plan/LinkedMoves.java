@@ -2,7 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
-import hotline.node.service.notice.LinkedFlights;
+import hotline.node.service.flown.LinkedFlights;
 import hotline.text.Sentence;
 import java.util.List;
 

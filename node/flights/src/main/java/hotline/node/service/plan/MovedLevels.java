@@ -8,7 +8,7 @@ import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
-import hotline.node.service.notice.SortieReader;
+import hotline.node.service.sortie.SortieReader;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

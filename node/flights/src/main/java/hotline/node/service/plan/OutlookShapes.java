@@ -15,7 +15,7 @@ import hotline.flight.RegionContact;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
-import hotline.node.service.notice.VolumeViews;
+import hotline.node.service.sortie.VolumeViews;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.KnownTraffic.Source;
 import hotline.flight.OwnPair;
 import hotline.flight.RegionContact;
-import hotline.node.service.notice.TrafficCollector;
+import hotline.node.service.flown.TrafficCollector;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.util.Comparator;

@@ -10,7 +10,7 @@ import hotline.line.notice.Notice;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.RateLimitedException;
-import hotline.node.service.notice.LinkedFlights;
+import hotline.node.service.flown.LinkedFlights;
 import hotline.planner.Obstacle;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;

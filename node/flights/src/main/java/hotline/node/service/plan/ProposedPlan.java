@@ -17,7 +17,7 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.message.PlaceText;
-import hotline.node.service.notice.ConflictViews;
+import hotline.node.service.conflict.ConflictViews;
 import hotline.planner.Displacement;
 import hotline.planner.Obstacle;
 import hotline.planner.Resolution;

@@ -14,7 +14,7 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
-import hotline.node.service.notice.PlanningService;
+import hotline.node.service.declare.PlanningService;
 import hotline.planner.Displacement;
 import hotline.planner.Planner;
 import hotline.planner.Rejection;

@@ -23,7 +23,7 @@ import hotline.node.base.Micros;
 import hotline.node.details.DetailLoop;
 import hotline.node.message.PlaceText;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
-import hotline.node.service.notice.LinkedFlights;
+import hotline.node.service.flown.LinkedFlights;
 import hotline.planner.Displacement;
 import hotline.planner.PlanningProblem;
 import hotline.text.Sentence;

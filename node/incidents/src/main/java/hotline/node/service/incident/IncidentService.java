@@ -17,7 +17,7 @@ import hotline.line.casefile.incident.Incident;
 import hotline.node.base.ChangeCounter;
 import hotline.node.service.common.InputParser;
 import hotline.node.service.common.SigningContext;
-import hotline.node.service.notice.VolumeDisclosure;
+import hotline.node.service.disclosure.VolumeDisclosure;
 import hotline.record.merkle.Hash;
 import hotline.record.merkle.Merkle;
 import hotline.record.statement.Statement;

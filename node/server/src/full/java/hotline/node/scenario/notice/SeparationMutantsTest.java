@@ -10,7 +10,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.terms.Granularity;
 import hotline.line.terms.Terms;
-import hotline.node.service.notice.TrafficCollector;
+import hotline.node.service.flown.TrafficCollector;
 import hotline.testkit.LongTest;
 import hotline.testkit.MutantLoader;
 import java.io.IOException;
