@@ -77,7 +77,8 @@ class LiveTrafficTest {
                 usual.tolerance(),
                 usual.afterS(),
                 usual.contingentS(),
-                List.of("HAWK1"), true));
+                List.of("HAWK1"),
+                true));
     try (var traffic =
         new LiveTraffic(
             FeedFixture.newFeeds(clock, Threads.system()),
