@@ -112,11 +112,10 @@ class TakeOffCheckTest {
   }
 
   @Test
-  void takeOffIsRetimedByUpToAnHourInEitherDirection() {
-    for (int sign : new int[] {1, -1}) {
-      assertThat(Departure.of(READY.exact(), us(60 + sign * 3_600)).now(SEPARATION)).isPresent();
-      assertThat(Departure.of(READY.exact(), us(60 + sign * 3_601)).now(SEPARATION)).isEmpty();
-    }
+  void takeOffIsRetimedHoweverLateItIsButAtMostAnHourEarly() {
+    assertThat(Departure.of(READY.exact(), us(60 + 7_200)).now(SEPARATION)).isPresent();
+    assertThat(Departure.of(READY.exact(), us(60 - 3_600)).now(SEPARATION)).isPresent();
+    assertThat(Departure.of(READY.exact(), us(60 - 3_601)).now(SEPARATION)).isEmpty();
   }
 
   @Test

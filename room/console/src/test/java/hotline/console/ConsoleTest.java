@@ -243,7 +243,8 @@ class ConsoleTest {
             "Declare[entity=null, category=patrol, label=null, volumes=[Volume[outline=[N 47 E 8, N"
                 + " 48 E 8], radius=null, floor=FL100, ceiling=FL120, start=a, end=b, path=null]],"
                 + " answers=null, release=[], version=null, enteredLater=false, route=null,"
-                + " members=null, broad=null, privateVolumes=null]");
+                + " members=null, broad=null, privateVolumes=null,"
+                + " continuation=null, meets=null]");
   }
 
   @Test

@@ -224,7 +224,8 @@ class StatusAndTermsPagesTest {
     assertThat(line.receivedRequests.getLast())
         .endsWith(
             "release=[centre, redcross], version=null, enteredLater=false, route=null, members=null,"
-                + " broad=null, privateVolumes=null]");
+                + " broad=null, privateVolumes=null,"
+                + " continuation=null, meets=null]");
     assertThat(screen.fetchHtml("/notices/N-0412")).contains("May be passed on to</dt> <dd>nobody");
   }
 
