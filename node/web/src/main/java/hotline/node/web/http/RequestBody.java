@@ -202,7 +202,11 @@ final class RequestBody extends InputStream {
       }
       if (bytes == 0) {
         try (Blocker.Callback arrival = Blocker.callback()) {
-          source.fillInterested(arrival);
+          if (!source.tryFillInterested(arrival)) {
+            // The parser is still waiting for the body, which happens when the server stops.
+            arrival.succeeded();
+            return;
+          }
           arrival.block();
         }
       } else {
