@@ -150,7 +150,12 @@ unused_entries() {
     /^(org\/apache\/ratis\/thirdparty\/)?com\/google\/(common\/(graph|reflect)|protobuf\/compiler|thirdparty)\//
     /^com\/google\/common\/net\//
     /^org\/apache\/commons\/(compress\/harmony|codec\/language)\//
+    /^org\/apache\/commons\/(lang3\/concurrent|io\/(comparator|monitor))\//
+    /^org\/locationtech\/jts\/(awt|coverage|linearref|planargraph|triangulate|io\/(gml2|kml))\//
+    /^org\/locationtech\/jts\/(algorithm\/(construct|hull)|operation\/(linemerge|polygonize))\//
     /^org\/apache\/ratis\/(proto\/netty|test)\//
+    /^org\/apache\/ratis\/thirdparty\/com\/(codahale|google\/(protobuf\/util|common\/eventbus))\//
+    /^org\/apache\/ratis\/thirdparty\/io\/netty\/channel\/(local|oio|socket\/oio)\//
     /^org\/apache\/ratis\/thirdparty\/io\/netty\/handler\/codec\/(compression|http\/(multipart|websocketx))\//
     /^org\/apache\/ratis\/thirdparty\/io\/netty\/(resolver\/dns|channel\/(kqueue|pool))\//
     /^org\/apache\/ratis\/thirdparty\/io\/netty\/handler\/(pcap|traffic|codec\/(dns|rtsp|serialization|spdy))\//
