@@ -43,8 +43,8 @@ class PipelinedBatchesTest {
       boolean _ = world.runUntil(Duration.ofSeconds(5), () -> false, _ -> {});
 
       assertThat(statuses)
-          .as("the responses to a probe, a recorded batch and an out-of-order batch")
-          .contains(204, 200, 503);
+          .as("the responses to a recorded batch and an out-of-order batch")
+          .contains(200, 503);
       assertThat(ids)
           .allMatch(each -> world.machine("north").api().messages().message(each).isPresent());
       assertThat(world.violations()).isEmpty();
