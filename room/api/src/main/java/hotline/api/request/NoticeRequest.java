@@ -108,7 +108,10 @@ public sealed interface NoticeRequest extends Request {
    * @param corners the corners of the area's bounding box, at which sunrise and sunset are computed
    */
   record Continuation(
-      @Nullable Instant until, boolean estimated, @Nullable String schedule, List<String> corners) {
+      @Nullable Instant until,
+      @Nullable Boolean estimated,
+      @Nullable String schedule,
+      List<String> corners) {
 
     /** Says that no further period follows. */
     public static final Continuation NONE = new Continuation(null, false, null, List.of());

@@ -47,6 +47,10 @@ record AreaSeries(NoticeRequest.Declare request, List<TimeInterval> declared) {
     return Objects.requireNonNull(request.continuation());
   }
 
+  private boolean isEstimated() {
+    return Boolean.TRUE.equals(continuation().estimated());
+  }
+
   private long statedEndUs() {
     Instant until = Objects.requireNonNull(continuation().until());
     return until.isAfter(Micros.toInstant(TimeInterval.MAX_US))
@@ -56,11 +60,11 @@ record AreaSeries(NoticeRequest.Declare request, List<TimeInterval> declared) {
 
   /** Returns the end of the area, which an estimate does not fix. */
   long endUs() {
-    return continuation().estimated() ? TimeInterval.MAX_US : statedEndUs();
+    return isEstimated() ? TimeInterval.MAX_US : statedEndUs();
   }
 
   boolean isPastEstimate(long timeUs) {
-    return continuation().estimated() && timeUs >= statedEndUs();
+    return isEstimated() && timeUs >= statedEndUs();
   }
 
   /** Returns the first period from now on in which the area is active and is not declared. */
