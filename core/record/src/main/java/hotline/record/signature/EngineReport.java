@@ -4,7 +4,7 @@ package hotline.record.signature;
  * The result of a signature engine's self-test.
  *
  * @param algorithm the algorithm that was tested
- * @param engine the engine's name: {@code accp}, {@code conscrypt}, {@code tink} or {@code jdk}
+ * @param engine the engine's name: {@code accp}, {@code tink} or {@code jdk}
  * @param standing whether the engine is used
  * @param why an explanation for the administrator
  */

@@ -50,14 +50,12 @@ public final class Engines {
     EngineCandidate accp =
         providerCandidate(
             "accp", "com.amazon.corretto.crypto.provider.AmazonCorrettoCryptoProvider", algorithm);
-    EngineCandidate conscrypt =
-        providerCandidate("conscrypt", "org.conscrypt.OpenSSLProvider", algorithm);
     EngineCandidate jdk =
         new EngineCandidate(
             "jdk", () -> new JcaEngine("jdk", platformProvider(algorithm), algorithm));
     return switch (algorithm) {
-      case ED25519 -> List.of(accp, conscrypt, new EngineCandidate("tink", TinkEngine::new), jdk);
-      case ES256 -> List.of(accp, conscrypt, jdk);
+      case ED25519 -> List.of(accp, new EngineCandidate("tink", TinkEngine::new), jdk);
+      case ES256 -> List.of(accp, jdk);
       case ML_DSA_44 -> List.of(jdk);
     };
   }

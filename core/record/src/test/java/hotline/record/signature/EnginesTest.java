@@ -24,8 +24,8 @@ class EnginesTest {
             Engines.report().stream()
                 .collect(Collectors.groupingBy(EngineReport::algorithm, Collectors.counting())))
         .containsOnlyKeys(Algorithm.OF_STATEMENTS)
-        .containsEntry(Algorithm.ED25519, 4L)
-        .containsEntry(Algorithm.ES256, 3L);
+        .containsEntry(Algorithm.ED25519, 3L)
+        .containsEntry(Algorithm.ES256, 2L);
     assertThat(Engines.report())
         .filteredOn(report -> report.standing() == Standing.USED)
         .extracting(EngineReport::algorithm)
