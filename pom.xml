@@ -69,6 +69,7 @@
     <jackson.version>3.3.1</jackson.version>
     <jetty.version>12.1.15</jetty.version>
     <jmh.version>1.37</jmh.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -159,7 +160,6 @@
 
       <!-- Signatures -->
       <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><version>1.24.0</version></dependency>
-      <dependency><groupId>org.conscrypt</groupId><artifactId>conscrypt-openjdk-uber</artifactId><version>2.10.0</version></dependency>
       <!-- Checks keys at enrolment, nothing else: its verification has the cofactor. -->
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
       <!-- Makes the certificates of mutual TLS; the JDK verifies them. -->
@@ -199,6 +199,8 @@
       </dependency>
 
       <!-- Console: templates -->
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId><version>${commonmark.version}</version></dependency>
+      <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId><version>${commonmark.version}</version></dependency>
       <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId><version>${jte.version}</version></dependency>
 
       <!-- Everywhere -->

@@ -26,6 +26,8 @@
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Runs the templates that the build below compiles. -->
     <dependency><groupId>gg.jte</groupId><artifactId>jte-runtime</artifactId></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark</artifactId></dependency>
+    <dependency><groupId>org.commonmark</groupId><artifactId>commonmark-ext-gfm-tables</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-web</artifactId><scope>test</scope></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
     <!-- Reads the templates, to hold them to the rules for markup. -->

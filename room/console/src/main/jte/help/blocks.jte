@@ -1,27 +1,30 @@
 <%-- The blocks of a page of the manual, without its title. --%>
-@import hotline.console.help.Markdown.BlockKind
-@param hotline.console.help.HelpPage help
+@import hotline.console.help.HelpPage
+@import org.commonmark.ext.gfm.tables.TableBlock
+@import org.commonmark.node.*
+@param HelpPage help
 @param hotline.console.page.Assets assets
-@for(var block : help.blocks())
-  @if(block.kind() == BlockKind.HEADING)
-    <h2 id="${help.anchorOf(block)}">@template.help.passage(block.first())</h2>
-  @elseif(block.kind() == BlockKind.PARAGRAPH)
-    <p>@template.help.passage(block.first())</p>
-  @elseif(block.kind() == BlockKind.PICTURE)
+@for(var block : HelpPage.childrenOf(help.document()))
+  @if(block instanceof Heading heading && heading.getLevel() > 1)
+    <h2 id="${help.anchorOf(block)}">@template.help.passage(block)</h2>
+  @elseif(block.getFirstChild() instanceof Image picture)
     <figure>
-      <img src="${assets.versionedPath(hotline.console.help.HelpPage.assetOf(block))}" alt="" loading="lazy">
-      <figcaption>${block.first().plainText()}.</figcaption>
+      <img src="${assets.versionedPath(HelpPage.assetOf(picture))}" alt="" loading="lazy">
+      <figcaption>@template.help.passage(picture).</figcaption>
     </figure>
-  @elseif(block.kind() == BlockKind.STEPS)
-    <ol>@for(var row : block.rows())<li>@template.help.passage(row.getFirst())</li>@endfor</ol>
-  @elseif(block.kind() == BlockKind.BULLETS)
-    <ul>@for(var row : block.rows())<li>@template.help.passage(row.getFirst())</li>@endfor</ul>
-  @elseif(block.kind() == BlockKind.TABLE)
-    <table data-columns="${block.rows().getFirst().size()}">
-      <thead><tr>@for(var cell : block.rows().getFirst())<th scope="col">@template.help.passage(cell)</th>@endfor</tr></thead>
+  @elseif(block instanceof Paragraph)
+    <p>@template.help.passage(block)</p>
+  @elseif(block instanceof OrderedList)
+    <ol>@for(var item : HelpPage.childrenOf(block))<li>@template.help.passage(item)</li>@endfor</ol>
+  @elseif(block instanceof BulletList)
+    <ul>@for(var item : HelpPage.childrenOf(block))<li>@template.help.passage(item)</li>@endfor</ul>
+  @elseif(block instanceof TableBlock)
+    !{var headings = HelpPage.childrenOf(block.getFirstChild().getFirstChild());}
+    <table data-columns="${headings.size()}">
+      <thead><tr>@for(var cell : headings)<th scope="col">@template.help.passage(cell)</th>@endfor</tr></thead>
       <tbody>
-        @for(var row : block.rows().subList(1, block.rows().size()))
-          <tr>@for(var cell : row)<td>@template.help.passage(cell)</td>@endfor</tr>
+        @for(var row : HelpPage.childrenOf(block.getLastChild()))
+          <tr>@for(var cell : HelpPage.childrenOf(row))<td>@template.help.passage(cell)</td>@endfor</tr>
         @endfor
       </tbody>
     </table>

@@ -7,7 +7,7 @@
   <div class="sheet">
     @template.help.origin(page, help)
     <article class="card" lang="${help.language()}" dir="${help.direction()}">
-      <h2>@template.help.passage(help.blocks().getFirst().first())</h2>
+      <h2>@template.help.passage(help.document().getFirstChild())</h2>
       @template.help.blocks(help, assets)
     </article>
   </div>

@@ -7,7 +7,7 @@
   @template.help.origin(page, help)
   <article class="guide" lang="${help.language()}" dir="${help.direction()}">
     <nav class="noprint" aria-label="${page.text("help.contents")}">
-      @for(var heading : help.headings())<a href="#${help.anchorOf(heading)}">@template.help.passage(heading.first())</a>@endfor
+      @for(var heading : help.headings())<a href="#${help.anchorOf(heading)}">@template.help.passage(heading)</a>@endfor
     </nav>
     <div class="pane prose">@template.help.blocks(help, assets)</div>
   </article>

@@ -1,7 +1,15 @@
-<%-- A passage of the manual. A link to a page that the console does not serve becomes a citation. --%>
+<%-- The text within a node of the manual. A link to a page that the console does not serve becomes a citation. --%>
 @import hotline.console.help.HelpPage
-@import hotline.console.help.Markdown
-@import hotline.console.help.Markdown.SpanKind
 @import hotline.console.page.Html
-@param Markdown.Passage passage
-@for(var span : passage.spans())!{var text = Html.text(span.text());}@if(span.kind() == SpanKind.TEXT)${text}@elseif(span.kind() == SpanKind.STRONG)<strong>${text}</strong>@elseif(span.kind() == SpanKind.EMPHASIS)<em>${text}</em>@elseif(span.kind() == SpanKind.CODE)<code>${text}</code>@elseif(HelpPage.addressOf(span.target()) == null)<cite>${text}</cite>@else<a href="${HelpPage.addressOf(span.target())}">${text}</a>@endif@endfor
+@import org.commonmark.node.*
+@param Node parent
+@for(var node : HelpPage.childrenOf(parent))<%--
+--%>@if(node instanceof Text text)${Html.text(text.getLiteral())}<%--
+--%>@elseif(node instanceof Code code)<code>${Html.text(code.getLiteral())}</code><%--
+--%>@elseif(node instanceof SoftLineBreak)${Html.text(" ")}<%--
+--%>@elseif(node instanceof StrongEmphasis)<strong>@template.help.passage(node)</strong><%--
+--%>@elseif(node instanceof Emphasis)<em>@template.help.passage(node)</em><%--
+--%>@elseif(node instanceof Link link && HelpPage.addressOf(link.getDestination()) != null)<%--
+  --%><a href="${HelpPage.addressOf(link.getDestination())}">@template.help.passage(node)</a><%--
+--%>@elseif(node instanceof Link)<cite>@template.help.passage(node)</cite><%--
+--%>@else@template.help.passage(node)@endif@endfor

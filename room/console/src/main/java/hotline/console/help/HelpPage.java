@@ -1,7 +1,5 @@
 package hotline.console.help;
 
-import hotline.console.help.Markdown.Block;
-import hotline.console.help.Markdown.BlockKind;
 import hotline.console.page.Assets;
 import hotline.console.page.PageContext;
 import hotline.console.page.RouteResult;
@@ -14,8 +12,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.node.Heading;
+import org.commonmark.node.Image;
+import org.commonmark.node.Node;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.text.TextContentRenderer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the page's file in the manual, without its extension
  * @param language the code of the text's language, which is English if there is no translation
  */
-public record HelpPage(String name, String language, List<Block> blocks) {
+public record HelpPage(String name, String language, Node document) {
   static final String GUIDE = "officer";
   static final String CARD = "card";
   static final String ENGLISH = "en";
@@ -34,7 +40,7 @@ public record HelpPage(String name, String language, List<Block> blocks) {
       Map.of(GUIDE + ".md", "/help", CARD + ".md", "/help/card");
 
   /** The parsed resources, by name. There is at most one for each page and language of the node. */
-  private static final Map<String, Optional<List<Block>>> PARSED = new ConcurrentHashMap<>();
+  private static final Map<String, Optional<Node>> PARSED = new ConcurrentHashMap<>();
 
   public static RouteResult.Page renderGuide(PageContext page, Assets assets) {
     return new RouteResult.Page(
@@ -53,23 +59,36 @@ public record HelpPage(String name, String language, List<Block> blocks) {
   }
 
   static HelpPage load(String name, String language) {
-    return readBlocks(name, language)
-        .map(blocks -> new HelpPage(name, language, blocks))
-        .orElseGet(() -> new HelpPage(name, ENGLISH, readBlocks(name, ENGLISH).orElseThrow()));
+    return readDocument(name, language)
+        .map(document -> new HelpPage(name, language, document))
+        .orElseGet(() -> new HelpPage(name, ENGLISH, readDocument(name, ENGLISH).orElseThrow()));
   }
 
-  private static Optional<List<Block>> readBlocks(String name, String language) {
+  private static Optional<Node> readDocument(String name, String language) {
     return PARSED.computeIfAbsent(name + "." + language + ".md", HelpPage::parseResource);
   }
 
-  private static Optional<List<Block>> parseResource(String file) {
+  private static Optional<Node> parseResource(String file) {
     try (InputStream in = HelpPage.class.getResourceAsStream(file)) {
       return in == null
           ? Optional.empty()
-          : Optional.of(Markdown.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+          : Optional.of(parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  static Node parse(String markdown) {
+    return Parser.builder().extensions(List.of(TablesExtension.create())).build().parse(markdown);
+  }
+
+  public static List<Node> childrenOf(Node parent) {
+    return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNext).toList();
+  }
+
+  /** Returns the text of a node without its markup. */
+  public static String plainTextOf(Node node) {
+    return TextContentRenderer.builder().build().render(node).strip();
   }
 
   public boolean isTranslation() {
@@ -85,20 +104,22 @@ public record HelpPage(String name, String language, List<Block> blocks) {
     return lacksTranslation() ? "ltr" : Texts.language().direction();
   }
 
-  public List<Block> headings() {
-    return blocks.stream().filter(block -> block.kind() == BlockKind.HEADING).toList();
+  /** Returns the headings below the title. */
+  public List<Node> headings() {
+    return childrenOf(document).stream()
+        .filter(node -> node instanceof Heading heading && heading.getLevel() > 1)
+        .toList();
   }
 
   /** Returns the anchor that the manual gives to the English form of this heading. */
-  public String anchorOf(Block heading) {
-    String english =
-        load(name, ENGLISH).headings().get(headings().indexOf(heading)).first().plainText();
+  public String anchorOf(Node heading) {
+    String english = plainTextOf(load(name, ENGLISH).headings().get(headings().indexOf(heading)));
     return english.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 -]", "").replace(' ', '-');
   }
 
   /** Returns the name of the asset that a picture shows. */
-  public static String assetOf(Block picture) {
-    return picture.first().spans().getFirst().target().replace("../images/", "help/");
+  public static String assetOf(Image picture) {
+    return picture.getDestination().replace("../images/", "help/");
   }
 
   /** Returns the address of a link's target, or null if the console does not serve that page. */

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.console.FakeLine;
-import hotline.console.help.Markdown.Block;
-import hotline.console.help.Markdown.Passage;
-import hotline.console.help.Markdown.Span;
-import hotline.console.help.Markdown.SpanKind;
 import hotline.testkit.GateTest;
 import hotline.testkit.ProjectRoot;
 import hotline.text.Language;
@@ -23,6 +19,15 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.commonmark.node.Block;
+import org.commonmark.node.Code;
+import org.commonmark.node.CustomNode;
+import org.commonmark.node.Emphasis;
+import org.commonmark.node.Image;
+import org.commonmark.node.Link;
+import org.commonmark.node.Node;
+import org.commonmark.node.SoftLineBreak;
+import org.commonmark.node.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -62,47 +67,62 @@ class HelpPagesTest {
   void translationHasTheStructureOfTheEnglishText(String name, String code) {
     HelpPage translation = HelpPage.load(name, code);
     assertThat(translation.language()).isEqualTo(code);
-    assertThat(outline(translation.blocks()))
-        .containsExactlyElementsOf(outline(HelpPage.load(name, HelpPage.ENGLISH).blocks()));
+    assertThat(outline(translation.document()))
+        .containsExactlyElementsOf(outline(HelpPage.load(name, HelpPage.ENGLISH).document()));
   }
 
-  /** Describes each row by what no translation may change: its markup, code, links and keys. */
-  private static List<String> outline(List<Block> blocks) {
-    List<String> rows = new ArrayList<>();
-    for (int i = 0; i < blocks.size(); i++) {
-      for (List<Passage> row : blocks.get(i).rows()) {
-        rows.add(
-            i + " " + blocks.get(i).kind() + row.stream().map(HelpPagesTest::outline).toList());
-      }
-    }
-    return rows;
+  private static Stream<Node> descendantsOf(Node parent) {
+    return HelpPage.childrenOf(parent).stream()
+        .flatMap(node -> Stream.concat(Stream.of(node), descendantsOf(node)));
   }
 
-  private static List<String> outline(Passage passage) {
-    Stream<String> markup =
-        passage.spans().stream()
-            .filter(span -> span.kind() != SpanKind.TEXT)
-            .map(
-                span -> span.kind() + (span.kind() == SpanKind.CODE ? span.text() : span.target()));
-    Stream<String> words =
-        FIXED_WORD_PATTERN.matcher(passage.plainText()).results().map(MatchResult::group);
-    return Stream.concat(markup, words).sorted().toList();
+  /** Describes each block and cell by what no translation may change: markup, links and keys. */
+  private static List<String> outline(Node document) {
+    return descendantsOf(document)
+        .filter(node -> node instanceof Block || node instanceof CustomNode)
+        .map(node ->
+            node.getClass().getSimpleName()
+                + descendantsOf(node).flatMap(HelpPagesTest::fixedPartsOf).sorted().toList())
+        .toList();
+  }
+
+  private static Stream<String> fixedPartsOf(Node node) {
+    return switch (node) {
+      case Text text ->
+          FIXED_WORD_PATTERN.matcher(text.getLiteral()).results().map(MatchResult::group);
+      case Code code -> Stream.of("Code " + code.getLiteral());
+      case Link link -> Stream.of("Link " + link.getDestination());
+      case Image image -> Stream.of("Image " + image.getDestination());
+      case SoftLineBreak _ -> Stream.empty();
+      default -> Stream.of(node.getClass().getSimpleName());
+    };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {HelpPage.GUIDE, HelpPage.CARD})
+  void pageHasOnlyMarkupThatTheTemplatesRender(String name) {
+    assertThat(descendantsOf(HelpPage.load(name, HelpPage.ENGLISH).document()))
+        .map(node -> node.getClass().getSimpleName())
+        .allMatch(kind ->
+            kind.matches(
+                "Heading|Paragraph|(Ordered|Bullet)List|ListItem|Table.*|Image|Link|Code|Text"
+                    + "|(Strong)?Emphasis|SoftLineBreak"));
   }
 
   @Test
   void outlineNoticesAMissingStepAndAnotherKey() {
-    List<String> english = outline(Markdown.parse("1. Press **F2**.\n2. Act."));
-    assertThat(outline(Markdown.parse("1. Basın: **F2**.\n2. Yapın."))).isEqualTo(english);
-    assertThat(outline(Markdown.parse("1. Press **F2**."))).isNotEqualTo(english);
-    assertThat(outline(Markdown.parse("1. Press **F8**.\n2. Act."))).isNotEqualTo(english);
+    List<String> english = outline(HelpPage.parse("1. Press **F2**.\n2. Act."));
+    assertThat(outline(HelpPage.parse("1. Basın: **F2**.\n2. Yapın."))).isEqualTo(english);
+    assertThat(outline(HelpPage.parse("1. Press **F2**."))).isNotEqualTo(english);
+    assertThat(outline(HelpPage.parse("1. Press **F8**.\n2. Act."))).isNotEqualTo(english);
   }
 
   @ParameterizedTest
   @MethodSource("translations")
   void translationNamesTheControlsAsThePagesDo(String name, String code) {
     Language language = Languages.BUILT_IN.get(code);
-    List<Block> english = HelpPage.load(name, HelpPage.ENGLISH).blocks();
-    List<Block> translated = HelpPage.load(name, code).blocks();
+    List<Node> english = HelpPage.childrenOf(HelpPage.load(name, HelpPage.ENGLISH).document());
+    List<Node> translated = HelpPage.childrenOf(HelpPage.load(name, code).document());
     List<String> wrong = new ArrayList<>();
     int count = 0;
     for (int i = 0; i < Math.min(english.size(), translated.size()); i++) {
@@ -123,8 +143,11 @@ class HelpPagesTest {
     assertThat(count).isGreaterThan(10);
   }
 
-  private static List<String> labelsIn(Block block) {
-    return block.spans().filter(span -> span.kind() == SpanKind.EMPHASIS).map(Span::text).toList();
+  private static List<String> labelsIn(Node block) {
+    return descendantsOf(block)
+        .filter(Emphasis.class::isInstance)
+        .map(HelpPage::plainTextOf)
+        .toList();
   }
 
   @GateTest
