@@ -80,7 +80,9 @@ class PlanCommandsTest {
         .contains("Moved 1 flight.", "applied", "proposed");
     awaitJson(line.northData, "conflict list", all -> all.size() == 2);
 
-    assertThat(runSuccessfully("conflict resolve --apply --unable --data", line.southData).out())
+    assertThat(
+            runSuccessfully("conflict resolve --move-held --apply --unable --data", line.southData)
+                .out())
         .contains("Moved 1 flight.", "Answered UNABLE for 1 conflict.");
     JsonNode offered =
         awaitJson(

@@ -28,7 +28,7 @@
               <th scope="row">
                 <label>
                   @if(open && !move.applied())
-                    <input type="checkbox" name="${form.checkedFieldName("notices")}" value="${move.entity()}"
+                    <input type="checkbox" name="${form.checkedFieldName("notices")}" value="${move.entity()}" data-resolves="${move.resolves().size()}"
                            checked="${form.isRedisplayed() ? sent.contains(move.entity()) : !plan.leftOut().contains(move.entity())}">
                   @endif
                   ${Format.isolateWrappableValue(FlightText.nameOf(move.label(), move.reference()))}
@@ -40,7 +40,7 @@
                 @if(move.applied())<b>${page.text("plan.move.applied")}:</b>@endif
                 <b>${page.localise(move.describe())}</b>
                 · ${FlightText.levelsAfter(page, move)} · ${FlightText.timesAfter(page, move)}
-                @if(!move.resolves().isEmpty())· ${page.text("plan.move.resolves", move.resolves().stream().map(conflict -> Format.isolateValue(ConflictText.nameOf(page, conflict))).toList())}@endif
+                @if(!move.resolves().isEmpty())· ${page.text("plan.move.resolves", move.resolves().stream().map(conflict -> Format.isolateValue(ConflictText.nameOf(page, conflict))).toList())}@else· ${page.localise(plan.purposeOf(move))}@endif
                 @if(move.totalFeet() != move.verticalFeet() || move.totalSeconds() != move.seconds())
                   · ${page.text("plan.move.total", PlanViews.describeMove(move.totalFeet(), move.totalSeconds()))}
                 @endif

@@ -10,6 +10,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
 import java.util.List;
+import java.util.Optional;
 
 /** Prints plans and locks. */
 final class PlanPrinter {
@@ -19,7 +20,13 @@ final class PlanPrinter {
   static void printPlan(Output output, Plan plan) {
     printRows(output, plan);
     output.printLine(plan.summary().toString());
+    if (!plan.held().isEmpty()) {
+      output.printLine(
+          "Flights that were left out of an earlier plan are not moved. To move them, add --move-held.",
+          Tone.ASIDE);
+    }
     if (!plan.moves().stream().allMatch(PlannedMove::applied)) {
+      Optional.ofNullable(plan.late()).ifPresent(it -> output.printLine(it.describe().toString()));
       output.printLine(
           "To apply the proposed moves, run this command with: --plan " + plan.id() + " --apply",
           Tone.ASIDE);
@@ -39,7 +46,9 @@ final class PlanPrinter {
           PlanViews.describeMove(move.totalFeet(), move.totalSeconds()).toString(),
           move.band().text().toString(),
           QuantityText.formatTime(move.start(), plan.started()),
-          String.join(" ", move.resolves()),
+          move.resolves().isEmpty()
+              ? "none; " + plan.purposeOf(move)
+              : String.join(" ", move.resolves()),
           move.applied() ? "applied" : "proposed" + needs);
     }
     Table remaining = new Table("REMAINS", "OURS", "THEIRS", "WHY");

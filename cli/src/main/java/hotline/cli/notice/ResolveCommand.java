@@ -52,6 +52,11 @@ final class ResolveCommand implements Callable<Integer> {
   private boolean moveStays;
 
   @Option(
+      names = "--move-held",
+      description = "Also move the flights that were left out when an earlier plan was applied.")
+  private boolean moveHeld;
+
+  @Option(
       names = "--plan",
       paramLabel = "ID",
       description = "Use the plan that was printed with this id, instead of making a new one.")
@@ -81,13 +86,19 @@ final class ResolveCommand implements Callable<Integer> {
     if (planId != null && moveStays) {
       throw node.usageError("--move-stays makes a new plan. Leave out --plan.");
     }
+    if (planId != null && moveHeld) {
+      throw node.usageError("--move-held makes a new plan. Leave out --plan.");
+    }
     return node.withClientPrintingRefusal(this::resolve);
   }
 
   private int resolve(LineApi line) {
     if (planId == null) {
       Reply _ =
-          submitOrThrow(line, new PlanRequest.Resolve(doubleMoveLimits, moveStays ? true : null));
+          submitOrThrow(
+              line,
+              new PlanRequest.Resolve(
+                  doubleMoveLimits, moveStays ? true : null, null, moveHeld ? true : null));
     }
     Plan plan = awaitPlan(line, planId);
     if (plan.state() == PlanState.FAILED) {

@@ -4,17 +4,20 @@ import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.NoticeRef;
 import hotline.planner.Displacement;
+import hotline.planner.LateTakeOffs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,13 +40,13 @@ public final class StaySearch {
    * A choice that has been compared with the other parties' flights only.
    *
    * @param route the flight at its new level, and at its present time
-   * @param rank the position of {@code by} among the moves, the cheapest first
+   * @param cost the cost of {@code by}, and of the conflicts that late take-offs may bring
    */
   private record Candidate(
-      StayMove stay, FlightAirspace route, Displacement by, int rank, int conflicts) {
+      StayMove stay, FlightAirspace route, Displacement by, int cost, int conflicts) {
     static final Comparator<Candidate> BEST_FIRST =
         Comparator.comparingInt(Candidate::conflicts)
-            .thenComparingInt(Candidate::rank)
+            .thenComparingInt(Candidate::cost)
             .thenComparing(
                 it -> 4 * it.stay.entered().distanceMm(it.stay.to()) > 3 * StayMove.DISTANCE_MAX_MM)
             .thenComparingLong(it -> GridBlocks.spanOf(it.route.declared()).endUs());
@@ -59,13 +62,17 @@ public final class StaySearch {
 
   private final KnownTraffic traffic;
   private final Map<NoticeRef, FlownFlight> planned;
+  private final Predicate<NoticeRef> mayBeLate;
 
   /**
    * Prepares a search, or the check of its result.
    *
    * @param planned the flights that the plan moves, as they are afterwards
+   * @param mayBeLate see {@link hotline.planner.PlanningProblem#mayBeLate}
    */
-  public StaySearch(KnownTraffic traffic, Map<NoticeRef, FlownFlight> planned) {
+  public StaySearch(
+      KnownTraffic traffic, Map<NoticeRef, FlownFlight> planned, Predicate<NoticeRef> mayBeLate) {
+    this.mayBeLate = mayBeLate;
     this.traffic = traffic;
     this.planned = new LinkedHashMap<>(planned);
   }
@@ -76,46 +83,59 @@ public final class StaySearch {
   }
 
   /**
-   * Chooses the move that leaves a flight the fewest conflicts, then the cheapest change of level
-   * and time, and then the shortest way. The result is empty unless it leaves fewer conflicts than
+   * Chooses the move that leaves a flight the fewest conflicts, then the lowest cost as the planner
+   * counts it, and then the shortest way. The result is empty unless it leaves fewer conflicts than
    * the plan does so far.
    *
    * @param rebuilt the flight after each possible move of a stay
-   * @param moves the changes of level and time that may go with it, the cheapest first
+   * @param moves the changes of level and time that may go with it and their costs, the cheapest
+   *     first
    * @param allowsRoute whether the ground allows a route at its levels, whatever its time
    * @param isPermitted the caller's other restrictions, which are asked about the best choices only
    */
   public Optional<Choice> choose(
       FlownFlight present,
       Map<StayMove, FlightAirspace> rebuilt,
-      List<Displacement> moves,
+      SequencedMap<Displacement, Integer> moves,
       BiPredicate<StayMove, FlightAirspace> allowsRoute,
       Predicate<Choice> isPermitted) {
     List<NoticeRef> before = conflictsOf(present);
     int conflictsMax = conflictsOf(planned.getOrDefault(present.ref(), present)).size() - 1;
-    long spreadUs = GAP_US + moves.stream().mapToLong(each -> Math.abs(each.us())).max().orElse(0);
+    long spreadUs =
+        GAP_US + moves.keySet().stream().mapToLong(each -> Math.abs(each.us())).max().orElse(0);
+    Map<Long, List<Displacement>> movesByLevel =
+        moves.keySet().stream()
+            .collect(
+                Collectors.groupingBy(Displacement::feet, LinkedHashMap::new, Collectors.toList()));
     Choice best = null;
+    int bestCost = 0;
     int checksLeft = CHECKED_MAX;
-    // The levels are tried in order of cost, and a later one must resolve more.
-    for (long feet : moves.stream().mapToLong(Displacement::feet).distinct().toArray()) {
+    for (List<Displacement> atLevel : movesByLevel.values()) {
+      // A choice must leave fewer conflicts than the best one so far, or as many at a lower cost.
+      int max = conflictsMax;
+      int costBelow = bestCost;
+      if (max < 0 && moves.getOrDefault(atLevel.getFirst(), 0) >= costBelow) {
+        break;
+      }
       List<Candidate> candidates = new ArrayList<>();
       for (var each : rebuilt.entrySet()) {
         FlightAirspace route =
-            conflictsMax < 0 ? null : each.getValue().moved(new Displacement(feet, 0)).orElse(null);
+            each.getValue().moved(new Displacement(atLevel.getFirst().feet(), 0)).orElse(null);
         if (route != null && allowsRoute.test(each.getKey(), route)) {
-          var comparison =
-              traffic.compare(present.with(route), spreadUs, Finding::isDeclaredConflict);
-          int max = conflictsMax;
-          IntStream.range(0, moves.size())
-              .filter(rank -> moves.get(rank).feet() == feet)
-              .mapToObj(rank ->
-                  new Candidate(
-                      each.getKey(),
-                      route,
-                      moves.get(rank),
-                      rank,
-                      countConflicts(comparison, moves.get(rank).us(), before)))
-              .filter(it -> it.conflicts <= max)
+          var outlook = new Outlook(present.with(route), spreadUs);
+          atLevel.stream()
+              .flatMap(by ->
+                  Stream.of(outlook.conflictsAround(by.us()))
+                      .filter(met -> met.size() <= max + 1 && before.containsAll(met))
+                      .map(met ->
+                          new Candidate(
+                              each.getKey(),
+                              route,
+                              by,
+                              moves.getOrDefault(by, 0)
+                                  + LateTakeOffs.costOf(outlook.expectedAfter(by.us(), met)),
+                              met.size())))
+              .filter(it -> it.conflicts <= max || it.cost < costBelow)
               .sorted(Candidate.BEST_FIRST)
               .limit(TIMES_PER_ROUTE_MAX)
               .forEach(candidates::add);
@@ -126,6 +146,7 @@ public final class StaySearch {
         Optional<Choice> choice = confirm(present, candidates.get(i)).filter(isPermitted);
         if (choice.isPresent()) {
           best = choice.get();
+          bestCost = candidates.get(i).cost;
           conflictsMax = candidates.get(i).conflicts - 1;
           break;
         }
@@ -137,16 +158,57 @@ public final class StaySearch {
     return Optional.ofNullable(best);
   }
 
-  /** Counts the conflicts after a change of time. One that is new rules the change out. */
-  private static int countConflicts(
-      KnownTraffic.Comparison comparison, long us, List<NoticeRef> before) {
-    List<NoticeRef> after =
-        (us == 0 ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
-            .flatMap(each -> comparison.findingsAfter(each).stream())
-            .map(each -> each.source().flight())
-            .distinct()
-            .toList();
-    return before.containsAll(after) ? after.size() : Integer.MAX_VALUE;
+  /** Returns how many conflicts with other parties a flight must expect if take-offs are late. */
+  public double expectedConflictsOf(FlownFlight flight) {
+    return new Outlook(flight, 0).expectedAfter(0, List.of());
+  }
+
+  /** The other parties' flights that one route meets after each change of time. */
+  private final class Outlook {
+    private final KnownTraffic.Comparison comparison;
+    private final Map<Long, List<NoticeRef>> conflictsByChange = new HashMap<>();
+    private final Map<Integer, Double> chancesIfOtherMayBeLate;
+    private final Map<Integer, Double> chancesOtherwise;
+
+    Outlook(FlownFlight flight, long spreadUs) {
+      comparison =
+          traffic.compare(
+              flight, spreadUs + LateTakeOffs.DELAY_MAX_US, Finding::isDeclaredConflict);
+      boolean mayOwnBeLate = mayBeLate.test(flight.ref());
+      chancesIfOtherMayBeLate =
+          LateTakeOffs.chanceByStep(mayOwnBeLate, true, LateTakeOffs.MINUTE_US);
+      chancesOtherwise = LateTakeOffs.chanceByStep(mayOwnBeLate, false, LateTakeOffs.MINUTE_US);
+    }
+
+    private List<NoticeRef> conflictsAfter(long us) {
+      return conflictsByChange.computeIfAbsent(
+          us, _ -> comparison.findingsAfter(us).stream().map(it -> it.source().flight()).toList());
+    }
+
+    /** Returns the conflicts after a change of time, and those to which it leaves no gap. */
+    List<NoticeRef> conflictsAround(long us) {
+      return (us == 0 ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
+          .flatMap(each -> conflictsAfter(each).stream())
+          .distinct()
+          .toList();
+    }
+
+    /**
+     * Returns the number of conflicts that must be expected, apart from those with some flights.
+     */
+    double expectedAfter(long us, List<NoticeRef> ignored) {
+      double expected = 0;
+      for (int minutes : chancesIfOtherMayBeLate.keySet()) {
+        for (NoticeRef other : conflictsAfter(us + minutes * LateTakeOffs.MINUTE_US)) {
+          if (!ignored.contains(other)) {
+            expected +=
+                (mayBeLate.test(other) ? chancesIfOtherMayBeLate : chancesOtherwise)
+                    .getOrDefault(minutes, 0.0);
+          }
+        }
+      }
+      return expected;
+    }
   }
 
   private Optional<Choice> confirm(FlownFlight present, Candidate candidate) {

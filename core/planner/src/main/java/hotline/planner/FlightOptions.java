@@ -3,6 +3,7 @@ package hotline.planner;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +23,27 @@ final class FlightOptions {
   /**
    * An own and another party's flight, by their indexes in the problem, and the moves under which
    * they conflict.
+   *
+   * @param chanceByDelay the chance of each delay of the own flight relative to the other, in steps
    */
-  record PotentialConflict(int ownIndex, int otherIndex, ConflictTable table) {}
+  record PotentialConflict(
+      int ownIndex, int otherIndex, ConflictTable table, Map<Integer, Double> chanceByDelay) {
+    /** Returns the chance that the flights conflict after a move and their delays. */
+    double chanceAfter(int level, int time) {
+      return chanceByDelay.entrySet().stream()
+          .filter(each -> table.isConflictAt(level, time + each.getKey()))
+          .mapToDouble(Map.Entry::getValue)
+          .sum();
+    }
+  }
+
+  /** The weight of a certain conflict, in which chances are summed as whole numbers. */
+  private static final long CERTAINTY = 1_000_000;
 
   private final List<MoveRules> rules;
   private final MoveGrid grid;
   private final Function<Displacement, Optional<Obstacle>> restrictions;
+  private final List<PotentialConflict> potentialConflicts;
   private final List<PotentialConflict> existingConflicts = new ArrayList<>();
   private final long[] trafficScoreByCell;
   private final long[] scoreByCell;
@@ -43,6 +59,7 @@ final class FlightOptions {
     this.rules = rules;
     this.grid = grid;
     this.restrictions = restrictions;
+    potentialConflicts = others;
     trafficScoreByCell = new long[grid.cellCount()];
     CellSums sums = new CellSums(grid);
     for (PotentialConflict other : others) {
@@ -56,6 +73,7 @@ final class FlightOptions {
               sums, 0, 0, existing ? UNRESOLVED_CONFLICT_SCORE : EXCLUDED_MOVE_SCORE);
     }
     sums.drainTo(trafficScoreByCell);
+    double[] nearMisses = sumNearMisses(others, grid);
     scoreByCell = new long[grid.cellCount()];
     for (int cell = 0; cell < scoreByCell.length; cell++) {
       Displacement move = grid.displacementOf(cell);
@@ -65,11 +83,46 @@ final class FlightOptions {
               : trafficScoreByCell[cell]
                   + Math.min(
                       MoveRules.MOVE_COST_MAX,
-                      rules.stream().mapToInt(each -> each.moveCost(move)).sum());
+                      LateTakeOffs.costOf(nearMisses[cell])
+                          + rules.stream().mapToInt(each -> each.moveCost(move)).sum());
     }
     restrictionCheckedByCell = new boolean[grid.cellCount()];
     restrictionCheckedByCell[grid.noMoveCell()] = true;
     restrictionByCell = new Obstacle[grid.cellCount()];
+  }
+
+  /**
+   * Returns, for each move, the number of conflicts that delays are expected to add. A pair that
+   * conflicts as planned is left out, or flights would move only to make a conflict less certain.
+   */
+  private static double[] sumNearMisses(List<PotentialConflict> others, MoveGrid grid) {
+    double[] expected = new double[grid.cellCount()];
+    long[] ofPair = new long[expected.length];
+    var sums = new CellSums(grid);
+    for (PotentialConflict other : others) {
+      if (other.chanceByDelay().size() > 1) {
+        other.table().addWeightToConflictingCells(sums, 0, 0, -2 * CERTAINTY);
+        other
+            .chanceByDelay()
+            .forEach((delay, chance) ->
+                other
+                    .table()
+                    .addWeightToConflictingCells(sums, 0, -delay, Math.round(CERTAINTY * chance)));
+        sums.drainTo(ofPair);
+        for (int cell = 0; cell < expected.length; cell++) {
+          expected[cell] += (double) Math.max(0, ofPair[cell]) / CERTAINTY;
+        }
+      }
+    }
+    return expected;
+  }
+
+  /** Returns the number of conflicts that one of the flights must expect after a move. */
+  double expectedConflictsOf(int ownIndex, int cell) {
+    return potentialConflicts.stream()
+        .filter(each -> each.ownIndex() == ownIndex)
+        .mapToDouble(each -> each.chanceAfter(grid.levelStepOf(cell), grid.timeStepOf(cell)))
+        .sum();
   }
 
   /** Returns the first rule that a move breaks for any of the flights. */

@@ -41,6 +41,13 @@ record MoveGrid(StepRange levelSteps, StepRange timeSteps, long stepFeet, long s
         levelSteps.minus(other.levelSteps), timeSteps.minus(other.timeSteps), stepFeet, stepUs);
   }
 
+  /** Returns this grid with further changes of time, which reach at least so far on each side. */
+  MoveGrid widenedBy(long us) {
+    int steps = Math.toIntExact(Math.ceilDiv(us, stepUs));
+    return new MoveGrid(
+        levelSteps, timeSteps.minus(new StepRange(-steps, steps)), stepFeet, stepUs);
+  }
+
   /** Returns the row of this grid in which the level does not change. */
   MoveGrid withoutLevels() {
     return new MoveGrid(new StepRange(0, 0), timeSteps, stepFeet, stepUs);

@@ -23,7 +23,7 @@ record MoveRules(
   private static final int HALF_LEVEL_EXTRA_COST = 5;
 
   /** The extra cost of a level for the opposite direction, which makes it the last resort. */
-  private static final int OPPOSED_LEVEL_EXTRA_COST = 300;
+  private static final int OPPOSED_LEVEL_EXTRA_COST = LateTakeOffs.COST_MAX + 100;
 
   /**
    * The extra cost of a change of time, which makes it dearer than a change of up to 2,000 ft. A

@@ -6,17 +6,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
 /**
  * Plans the moves of one party's flights against the known volumes of the other parties.
  *
  * <p>The planner first minimises the number of remaining conflicts, and then the total cost of the
- * moves. It then accepts a costlier move if that leaves more time between own flights. No move
- * creates a conflict between two flights that have none now. Two own flights that are already in
- * conflict are left to their party, but no move makes their aircraft lose a separation that they
- * have. An airborne flight changes its level only if the way there is clear. A broad flight is
- * compared with other parties as its blocks, and with its own party as its route.
+ * moves, which includes that of the conflicts that {@link LateTakeOffs} may bring. It then accepts
+ * a costlier move if that leaves more time between own flights. No move creates a conflict between
+ * two flights that have none now. Two own flights that are already in conflict are left to their
+ * party, but no move makes their aircraft lose a separation that they have. An airborne flight
+ * changes its level only if the way there is clear. A broad flight is compared with other parties
+ * as its blocks, and with its own party as its route.
  *
  * <p>This class is thread-safe.
  */
@@ -115,22 +117,26 @@ public final class Planner {
   }
 
   /**
-   * Returns the moves that the limits, locks and constraints of an own flight allow, the cheapest
-   * first, beginning with no move. Neither the traffic nor the restrictions are considered.
+   * Returns the moves that the limits, locks and constraints of an own flight allow, each with its
+   * cost. The cheapest is first, beginning with no move. Neither the traffic nor the restrictions
+   * are considered.
    *
    * @throws IllegalArgumentException if {@code flight} is not an own flight
    */
-  public static <K> List<Displacement> movesWithinLimits(PlanningProblem<K> problem, K flight) {
+  public static <K> SequencedMap<Displacement, Integer> movesWithinLimits(
+      PlanningProblem<K> problem, K flight) {
     OwnFlight<K> own = problem.own().get(problem.indexOfOwnFlight(flight));
     var rules =
         new MoveRules(
             own, OwnGeometry.of(own, problem.minima()), problem.limits(), problem.nowUs());
     MoveGrid grid = MoveGrid.of(problem.limits(), own.offset());
-    return IntStream.range(0, grid.cellCount())
+    SequencedMap<Displacement, Integer> costs = new LinkedHashMap<>();
+    IntStream.range(0, grid.cellCount())
         .mapToObj(grid::displacementOf)
         .filter(move -> rules.findObstacle(move).isEmpty())
         .sorted(Comparator.comparingInt(rules::moveCost))
-        .toList();
+        .forEachOrdered(move -> costs.put(move, rules.moveCost(move)));
+    return costs;
   }
 
   /**

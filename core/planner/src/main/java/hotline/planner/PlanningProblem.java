@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * @param linked disjoint groups of own flights that one aircraft flies in succession. The flights
  *     of a group keep their levels, and all make the same change of time
  * @param mayMeet whether two own flights need not keep clear of each other; symmetric
+ * @param mayBeLate whether a flight of any party may still {@linkplain LateTakeOffs take off late}.
+ *     The planner then also avoids the conflicts with other parties that this would bring
  * @param <K> the type that identifies a flight; no two flights have equal identifiers
  */
 public record PlanningProblem<K>(
@@ -27,7 +30,8 @@ public record PlanningProblem<K>(
     long nowUs,
     MoveRestrictions<K> restrictions,
     List<List<K>> linked,
-    BiPredicate<K, K> mayMeet) {
+    BiPredicate<K, K> mayMeet,
+    Predicate<K> mayBeLate) {
   /** Copies the lists, and rejects an identifier that occurs twice. */
   public PlanningProblem {
     linked = linked.stream().map(List::copyOf).toList();
@@ -45,6 +49,19 @@ public record PlanningProblem<K>(
             throw new IllegalArgumentException("flight " + id + " is given twice");
           }
         });
+  }
+
+  /** Creates a problem in which every flight keeps its time. */
+  public PlanningProblem(
+      List<OwnFlight<K>> own,
+      List<OtherFlight<K>> others,
+      AgreedMinima minima,
+      MoveLimits limits,
+      long nowUs,
+      MoveRestrictions<K> restrictions,
+      List<List<K>> linked,
+      BiPredicate<K, K> mayMeet) {
+    this(own, others, minima, limits, nowUs, restrictions, linked, mayMeet, _ -> false);
   }
 
   /** Creates a problem in which all own flights keep clear of each other. */
@@ -72,7 +89,14 @@ public record PlanningProblem<K>(
 
   /** Returns this problem with other restrictions. */
   public PlanningProblem<K> withRestrictions(MoveRestrictions<K> replacement) {
-    return new PlanningProblem<>(own, others, minima, limits, nowUs, replacement, linked, mayMeet);
+    return new PlanningProblem<>(
+        own, others, minima, limits, nowUs, replacement, linked, mayMeet, mayBeLate);
+  }
+
+  /** Returns this problem with the given flights as those that may take off late. */
+  public PlanningProblem<K> withLateTakeOffs(Predicate<K> flights) {
+    return new PlanningProblem<>(
+        own, others, minima, limits, nowUs, restrictions, linked, mayMeet, flights);
   }
 
   /** Returns the own flights that move together with a flight, including that flight. */

@@ -32,6 +32,8 @@ final class ResolutionBuilder<K> {
   private final List<FlightMove<K>> moves = new ArrayList<>();
   private final List<RemainingConflict<K>> remainingConflicts = new ArrayList<>();
   private int initialConflictCount;
+  private double expectedBefore;
+  private double expectedAfter;
 
   ResolutionBuilder(PlanningProblem<K> problem, SearchSpace<K> space, EjectionChainSearch search) {
     this.problem = problem;
@@ -46,6 +48,8 @@ final class ResolutionBuilder<K> {
     FlightOptions options = space.optionsOf(group);
     MoveGrid grid = options.grid();
     int cell = search.chosenCell(group);
+    expectedBefore += options.expectedConflictsOf(index, grid.noMoveCell());
+    expectedAfter += options.expectedConflictsOf(index, cell);
     List<K> resolvedFlights = new ArrayList<>();
     for (PotentialConflict conflict : options.existingConflicts()) {
       if (conflict.ownIndex() != index) {
@@ -75,7 +79,8 @@ final class ResolutionBuilder<K> {
   }
 
   Resolution<K> build() {
-    return new Resolution<>(moves, remainingConflicts, initialConflictCount);
+    return new Resolution<>(
+        moves, remainingConflicts, initialConflictCount, expectedBefore, expectedAfter);
   }
 
   private List<K> flightsThatMustAlsoMove(int index, int cell) {

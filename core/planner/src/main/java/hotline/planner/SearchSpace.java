@@ -28,7 +28,7 @@ final class SearchSpace<K> {
   private final List<List<Neighbour>> neighboursByGroup = new ArrayList<>();
   private final boolean[] neighboursComputed;
 
-  private record KnownFlight(int index, FlightGeometry geometry) {}
+  private record KnownFlight(int index, FlightGeometry geometry, boolean mayBeLate) {}
 
   SearchSpace(PlanningProblem<K> problem) {
     this.problem = problem;
@@ -51,7 +51,11 @@ final class SearchSpace<K> {
     for (int i = 0; i < problem.others().size(); i++) {
       List<FlightVolume> volumes = problem.others().get(i).volumes();
       if (!volumes.isEmpty()) {
-        otherPartyFlights.add(new KnownFlight(i, FlightGeometry.of(volumes, problem.minima())));
+        otherPartyFlights.add(
+            new KnownFlight(
+                i,
+                FlightGeometry.of(volumes, problem.minima()),
+                problem.mayBeLate().test(problem.others().get(i).id())));
       }
     }
     optionsByGroup = new FlightOptions[groupCount()];
@@ -121,16 +125,26 @@ final class SearchSpace<K> {
     return cachedOptions;
   }
 
-  private List<PotentialConflict> encountersOf(int flight, MoveGrid grid) {
+  private List<PotentialConflict> encountersOf(int flight, MoveGrid moves) {
     MoveRules rules = rulesOf(flight);
+    boolean mayBeLate = problem.mayBeLate().test(problem.own().get(flight).id());
     List<PotentialConflict> encounters = new ArrayList<>();
     for (KnownFlight other : otherPartyFlights) {
+      MoveGrid grid =
+          mayBeLate || other.mayBeLate() ? moves.widenedBy(LateTakeOffs.DELAY_MAX_US) : moves;
       // A piece that becomes a climb gains the minima around its whole footprint, so the present
       // geometry does not bound that of a rebuilt flight.
       if (rules.geometry().isRebuilt()
           || rules.geometry().declared().mayConflictWith(other.geometry(), grid)) {
-        encounters.add(
-            new PotentialConflict(flight, other.index(), tableOf(rules, other.geometry(), grid)));
+        ConflictTable table = tableOf(rules, other.geometry(), grid);
+        if (!table.isEmpty()) {
+          encounters.add(
+              new PotentialConflict(
+                  flight,
+                  other.index(),
+                  table,
+                  LateTakeOffs.chanceByStep(mayBeLate, other.mayBeLate(), grid.stepUs())));
+        }
       }
     }
     return encounters;

@@ -1,6 +1,7 @@
 package hotline.planner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import hotline.planner.BruteForceOracle.ConflictPair;
 import hotline.planner.Resolution.FlightMove;
@@ -151,6 +152,40 @@ class PlannerPropertiesTest {
       assertThat(moves.keySet()).isSubsetOf(flight.id());
       assertThat(oracle.newConflicts(moves)).isEmpty();
       assertThat(oracle.outcomeOf(moves)).isEqualTo(oracle.bestOutcome(List.of(flight), Map.of()));
+    });
+  }
+
+  @GateTest
+  @Test
+  void lateTakeOffsCostNoConflictAndAreCountedLikeTheOracleCountsThem() {
+    forEachSeed(seed -> {
+      PlanningProblem<String> drawn =
+          RandomProblems.randomProblemWithoutRounding(Chance.of(seed), 3, 5);
+      MoveLimits limits = drawn.limits();
+      var inMinutes =
+          new MoveLimits(
+              limits.stepFeet(), limits.limitFeet(), RandomProblems.MINUTE_US, limits.limitUs());
+      var problem =
+          new PlanningProblem<>(
+              drawn.own(),
+              drawn.others(),
+              drawn.minima(),
+              inMinutes,
+              drawn.nowUs(),
+              drawn.restrictions());
+      BruteForceOracle oracle = new BruteForceOracle(problem);
+      Resolution<String> plan =
+          Planner.resolve(problem.withLateTakeOffs(id -> id.startsWith("own")));
+      assertThat(oracle.newConflicts(plan.displacements())).isEmpty();
+      assertThat(plan.remaining()).hasSameSizeAs(Planner.resolve(problem).remaining());
+      double expected = 0;
+      for (int minutes = 0; minutes <= 10; minutes++) {
+        Map<String, Displacement> late = new HashMap<>(plan.displacements());
+        var delay = new Displacement(0, minutes * RandomProblems.MINUTE_US);
+        problem.own().forEach(each -> late.merge(each.id(), delay, Displacement::plus));
+        expected += oracle.conflictsWithOthers(late).size() / 11.0;
+      }
+      assertThat(plan.expectedAfter()).isCloseTo(expected, within(1e-9));
     });
   }
 

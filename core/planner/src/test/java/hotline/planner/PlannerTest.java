@@ -4,6 +4,7 @@ import static hotline.planner.RandomProblems.MINUTE_US;
 import static hotline.planner.RandomProblems.NOW_US;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.within;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
@@ -84,6 +85,34 @@ class PlannerTest {
                 planningProblem(
                     own, others, MOVE_LIMITS.withDoubledLimits(), MoveRestrictions.none())))
         .isEqualTo(Map.of("a", new Displacement(3_000, 0)));
+  }
+
+  @Test
+  void moveLeavesRoomForLateTakeOffs() {
+    var flight =
+        new OwnFlight<>("a", blockVolumes(200, 210, 60, 120), Displacement.NONE, true, false);
+    var problem =
+        planningProblem(List.of(flight), List.of(otherPartyFlight("x", 200, 210, 30, 61)));
+    assertThat(plannedMoves(problem)).isEqualTo(Map.of("a", new Displacement(0, MINUTE_US)));
+
+    Resolution<String> late = Planner.resolve(problem.withLateTakeOffs(_ -> true));
+
+    // Of the 121 pairs of delays, 66 do not make up the minute, and one takes away nine minutes.
+    assertThat(late.displacements()).isEqualTo(Map.of("a", new Displacement(0, 10 * MINUTE_US)));
+    assertThat(late.expectedBefore()).isCloseTo(66.0 / 121, within(1e-9));
+    assertThat(late.expectedAfter()).isCloseTo(1.0 / 121, within(1e-9));
+    // The other flight has left, so a delay of the own one can only help.
+    assertThat(plannedMoves(problem.withLateTakeOffs("a"::equals)))
+        .isEqualTo(plannedMoves(problem));
+  }
+
+  @Test
+  void flightDoesNotMoveToMakeAConflictLessCertain() {
+    var flight =
+        new OwnFlight<>("a", blockVolumes(200, 210, 60, 120), Displacement.NONE, true, false);
+    var problem =
+        planningProblem(List.of(flight), List.of(otherPartyFlight("x", 200, 210, 30, 72)));
+    assertThat(plannedMoves(problem.withLateTakeOffs(_ -> true))).isEmpty();
   }
 
   @Test

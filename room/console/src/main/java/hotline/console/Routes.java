@@ -144,6 +144,9 @@ final class Routes {
       case "/terms" -> termsPage(page.text("terms.title"), address);
       case "/terms/draft" -> termsPage(page.text("terms.draft.title"), address);
 
+      case "/plan" ->
+          new Page(page.text("plan.title"), address, Template.of("page/plan", page))
+              .withFrameSettings(frame -> frame.withScript("modules/plan-ticks.js"));
       case "/notices/import" ->
           new Page(
                   page.text("notices.import.title"),

@@ -23,8 +23,9 @@ class PlanPageTest {
     screen.assertSelfContained("/plan");
     assertThat(screen.bodyText(screen.getPage("/plan")))
         .contains("1000 ft up and 2 min later", "2000 ft down")
-        .containsSubsequence("only together with ", "N-0413", "K166")
+        .containsSubsequence("K166", "only together with ", "N-0413")
         .doesNotContain("C-8ZHAX")
+        .contains("makes room for", "1.5", "4.2", "Also move the flights that were left out")
         .contains("A lock on the flight", "Search twice as far", "Apply the selected moves");
     assertThat(screen.bodyText(screen.getPage("/flights")))
         .contains("Plan moves for all conflicts");
@@ -76,15 +77,17 @@ class PlanPageTest {
             ready.moves(),
             ready.remaining(),
             List.of(Sentence.of("plan.caution.stays"), meeting),
-            List.of(Samples.entityId(413)));
+            List.of(Samples.entityId(413)),
+            List.of(),
+            null);
 
     String html = screen.fetchHtml("/plan");
 
     assertThat(html.replaceAll("<[^>]*>", ""))
         .contains("no borders, threats or fuel", "then also meets your flight HAWK 9");
     assertThat(html)
-        .containsPattern("value=\"" + Samples.entityId(412) + "\"\\s+checked")
-        .containsPattern("value=\"" + Samples.entityId(413) + "\"\\s*>");
+        .containsPattern("value=\"" + Samples.entityId(412) + "\"[^>]*checked")
+        .containsPattern("value=\"" + Samples.entityId(413) + "\" data-resolves=\"0\"\\s*>");
   }
 
   @Test

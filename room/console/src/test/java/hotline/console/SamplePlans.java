@@ -1,6 +1,7 @@
 package hotline.console;
 
 import hotline.api.view.ConflictState;
+import hotline.api.view.PlanViews.LateConflicts;
 import hotline.api.view.PlanViews.Plan;
 import hotline.api.view.PlanViews.PlanState;
 import hotline.api.view.PlanViews.PlannedMove;
@@ -37,7 +38,9 @@ final class SamplePlans {
                 RemainingReason.LOCKED,
                 Sentence.displayNameOf("plan.why", RemainingReason.LOCKED))),
         List.of(),
-        List.of());
+        List.of(),
+        List.of(Samples.entityId(414)),
+        LateConflicts.of(4.2, 1.5));
   }
 
   /** Returns a plan without a result. */
@@ -54,7 +57,9 @@ final class SamplePlans {
         List.of(),
         List.of(),
         List.of(),
-        List.of());
+        List.of(),
+        List.of(),
+        null);
   }
 
   private static PlannedMove plannedMove(
@@ -71,7 +76,7 @@ final class SamplePlans {
         Samples.conflict(ConflictState.OPEN).overlapBand(),
         Samples.todayAt("14:20:00").plusSeconds(seconds),
         Samples.todayAt("14:50:00").plusSeconds(seconds),
-        List.of("C-8ZHAX-CHJGS"),
+        requires.isEmpty() ? List.of() : List.of("C-8ZHAX-CHJGS"),
         requires,
         false,
         null);

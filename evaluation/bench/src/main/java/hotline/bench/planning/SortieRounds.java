@@ -144,7 +144,10 @@ public final class SortieRounds {
                       .moved(moves.getOrDefault(ref, Displacement.NONE))
                       .orElseThrow())));
       var search =
-          new StaySearch(trafficOf(present.values(), noticesOf(parties, 1 - party)), planned);
+          new StaySearch(
+              trafficOf(present.values(), noticesOf(parties, 1 - party)),
+              planned,
+              problem.mayBeLate());
       if (isSecondSearch) {
         resolution.remaining().stream()
             .map(Resolution.RemainingConflict::flight)

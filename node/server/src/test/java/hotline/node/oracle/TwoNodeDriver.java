@@ -55,7 +55,7 @@ record TwoNodeDriver(TwoNodes line) {
    * returns it.
    */
   Plan createPlan(String party, boolean doublesMoveLimits) {
-    Request resolve = new PlanRequest.Resolve(doublesMoveLimits);
+    Request resolve = new PlanRequest.Resolve(doublesMoveLimits, null, null, /* moveHeld= */ true);
     requireSuccessfulReply(api(party).submit(resolve), resolve);
     Plan plan = awaitPlan(party);
     if (plan.state() != PlanState.READY) {

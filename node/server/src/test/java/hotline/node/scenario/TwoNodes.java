@@ -120,7 +120,12 @@ public final class TwoNodes implements AutoCloseable {
 
   /** Founds a line in simulated time whose keys differ from those of a test's first line. */
   public static TwoNodes withOtherKeys(Path folder) throws IOException {
-    return new TwoNodes(folder, RulesVersion.NEWEST, ScenarioTime.simulated(2));
+    return withSeed(folder, 2);
+  }
+
+  /** Founds a line in simulated time whose keys and IDs follow from a seed. */
+  public static TwoNodes withSeed(Path folder, int seed) throws IOException {
+    return new TwoNodes(folder, RulesVersion.NEWEST, ScenarioTime.simulated(seed));
   }
 
   /**

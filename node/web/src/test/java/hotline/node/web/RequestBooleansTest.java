@@ -65,6 +65,7 @@ class RequestBooleansTest {
           "notices/{id}/change laterLegs",
           "notices/{id}/lock stays",
           "notices/{id}/reschedule partial",
+          "plan moveHeld",
           "plan moveStays",
           "plan twiceAsFar",
           "watch/{post}/take read");

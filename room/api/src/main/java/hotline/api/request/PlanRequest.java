@@ -15,6 +15,8 @@ public sealed interface PlanRequest extends Request {
    * @param twiceAsFar whether flights may be moved twice as far, in level and time, as the terms
    *     normally allow
    * @param moveStays whether the stays of sorties may also be moved sideways, by up to 20 NM
+   * @param leaveOut the ids or references of flights that this plan and later ones must not move
+   * @param moveHeld whether the flights that were left out of earlier plans may move again
    */
   @Operation(
       path = "/plan",
@@ -22,11 +24,18 @@ public sealed interface PlanRequest extends Request {
       right = Right.SPEAK)
   record Resolve(
       @Nullable Boolean twiceAsFar,
-      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean moveStays)
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean moveStays,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> leaveOut,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean moveHeld)
       implements PlanRequest {
     /** Creates a request that changes only levels and times. */
     public Resolve(@Nullable Boolean twiceAsFar) {
       this(twiceAsFar, null);
+    }
+
+    /** Creates a request that holds the flights which were left out of earlier plans. */
+    public Resolve(@Nullable Boolean twiceAsFar, @Nullable Boolean moveStays) {
+      this(twiceAsFar, moveStays, null, null);
     }
   }
 

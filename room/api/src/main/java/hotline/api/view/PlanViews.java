@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,9 @@ public final class PlanViews {
    * @param cautions what the officer must know before applying the moves
    * @param leftOut the ids of the flights whose moves were not chosen when the plan was last
    *     applied
+   * @param held the ids of the flights that the plan does not move, because they were left out of
+   *     an earlier one
+   * @param late null until the search has finished, and for a plan that was restored
    */
   public record Plan(
       String id,
@@ -91,7 +95,40 @@ public final class PlanViews {
       List<PlannedMove> moves,
       List<RemainingConflict> remaining,
       List<Sentence> cautions,
-      List<String> leftOut) {}
+      List<String> leftOut,
+      List<String> held,
+      @Nullable LateConflicts late) {
+    /** Says why a move that resolves no conflict is proposed; empty for any other move. */
+    public Sentence purposeOf(PlannedMove move) {
+      if (!move.resolves().isEmpty()) {
+        return Sentence.EMPTY;
+      }
+      List<String> dependent =
+          moves.stream()
+              .filter(each -> each.requires().contains(move.reference()))
+              .map(each -> Objects.requireNonNullElse(each.label(), each.reference()))
+              .toList();
+      return dependent.isEmpty()
+          ? Sentence.of("plan.move.for-delays")
+          : Sentence.of("plan.move.for-others", dependent);
+    }
+  }
+
+  /**
+   * How many conflicts with other parties must be expected if each take-off is up to ten minutes
+   * late. Only the volumes that this node knows are counted.
+   */
+  public record LateConflicts(long tenthsWithoutMoves, long tenthsWithMoves) {
+    /** Rounds both numbers to tenths of a conflict. */
+    public static LateConflicts of(double withoutMoves, double withMoves) {
+      return new LateConflicts(Math.round(10 * withoutMoves), Math.round(10 * withMoves));
+    }
+
+    /** Describes the numbers in words. */
+    public Sentence describe() {
+      return Sentence.of("plan.late", tenthsWithMoves / 10.0, tenthsWithoutMoves / 10.0);
+    }
+  }
 
   /**
    * A proposed change of level or time for one of this party's flights.

@@ -105,10 +105,22 @@ public final class PlanRows {
     this.obstacles = new FlightObstacles(page);
   }
 
-  /** Returns the summary, without the cautions that the page shows by themselves. */
+  /** Returns the summary, without the offer and the cautions, which the page shows separately. */
   public Sentence headline() {
-    return plan.cautions().stream()
+    return Stream.concat(offer().stream(), plan.cautions().stream())
         .reduce(plan.summary(), (whole, part) -> whole.replace(part, ""));
+  }
+
+  /** Returns what all moves resolve, as long as the summary still says that. */
+  public Optional<Sentence> offer() {
+    int resolved = plan.conflicts() - plan.remaining().size();
+    return Optional.of(Sentence.of("plan.ready", plan.moves().size(), resolved, plan.conflicts()))
+        .filter(each -> plan.summary().toString().startsWith(each.toString()));
+  }
+
+  /** Returns the number of conflicts among this party's own flights, which no plan resolves. */
+  public long ownConflictCount() {
+    return obstacles.count(FlightObstacles.Kind.OWN);
   }
 
   /** Returns the cautions of the whole plan, and a count of those that stand beside the moves. */

@@ -34,6 +34,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -45,6 +47,9 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
 
   /** The strip offers a take-off at this interval, and names the time of every third. */
   private static final long STEP_SECONDS = 300;
+
+  /** The vertical buffers above and below a level leg add at most this much to its volume. */
+  private static final long BUFFERS_FEET = 2_000;
 
   /** With more conflicts than this, their sentences take the place of the map. */
   private static final int CONFLICTS_ON_MAP_MAX = 2;
@@ -125,6 +130,47 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
       return Sentence.of(level ? "board.locked.both" : "board.locked.time");
     }
     return Sentence.of(level ? "board.locked.level" : "board.no-proposal");
+  }
+
+  /**
+   * Says why no other level ends a conflict, if the cause is that a sortie meets the other flight
+   * while it may be climbing or descending. Otherwise, the result is empty.
+   */
+  public Optional<Sentence> explainLevels() {
+    EnteredSortie sortie = OutlookProfile.sortieOf(row.flight(), outlook).orElse(null);
+    if (sortie == null
+        || outlook.levels().size() < 2
+        || outlook.levels().stream()
+            .anyMatch(it -> it.conflicts() < outlook.chosen().conflicts())) {
+      return Optional.empty();
+    }
+    Sentence noElevation = Sentence.of("sortie.unknown-elevation");
+    boolean lacksElevation = sortie.readBack().toString().contains(noElevation);
+    return outlook.picture().obstacles().stream()
+        .filter(each -> !meetsBlocks(each) && changesLevelAt(sortie, plannedTimeOf(each)))
+        .findFirst()
+        .map(each ->
+            Sentence.of(
+                    "board.no-level",
+                    each.name(),
+                    sortie.climbFeetPerMinute(),
+                    sortie.descentFeetPerMinute())
+                .followedBy(
+                    lacksElevation ? Sentence.of("board.no-level.elevation") : Sentence.EMPTY));
+  }
+
+  /** Returns whether a volume of a sortie reaches well beyond the level of its leg at some time. */
+  private static boolean changesLevelAt(EnteredSortie sortie, Instant at) {
+    Predicate<Span> contains = it -> !at.isBefore(it.start()) && !at.isAfter(it.end());
+    ToLongFunction<Stream<Span>> depthFeet =
+        spans ->
+            spans
+                .filter(contains)
+                .mapToLong(it -> it.ceilingFeet() - it.floorFeet())
+                .max()
+                .orElse(0);
+    return depthFeet.applyAsLong(sortie.volumes().stream())
+        > depthFeet.applyAsLong(sortie.legs().stream().map(EnteredSortie.Leg::span)) + BUFFERS_FEET;
   }
 
   /** Returns whether the chosen move is worth a check. */

@@ -27,6 +27,7 @@ final class ScriptModules {
           "on-watch.js",
           "map-chart.js",
           "map-figure.js",
+          "plan-ticks.js",
           "sign-in.js",
           "track-map.js",
           "track-preview.js");

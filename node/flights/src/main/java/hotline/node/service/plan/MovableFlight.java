@@ -73,10 +73,14 @@ record MovableFlight(
     }
   }
 
-  /** Works like {@link #load}, but locks a flight whose arrangement a plan must not disturb. */
-  static MovableFlight loadForPlan(Notice notice, TrafficSurvey.Factory node) {
+  /**
+   * Works like {@link #load}, but locks a flight whose arrangement a plan must not disturb.
+   *
+   * @param isHeld whether to lock the flight in any case
+   */
+  static MovableFlight loadForPlan(Notice notice, TrafficSurvey.Factory node, boolean isHeld) {
     MovableFlight it = load(notice, node);
-    return node.traffic().arranged().hasArrangement(notice.entity())
+    return isHeld || node.traffic().arranged().hasArrangement(notice.entity())
         ? new MovableFlight(
             it.flown,
             notice,

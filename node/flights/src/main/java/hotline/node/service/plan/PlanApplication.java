@@ -223,7 +223,7 @@ final class PlanApplication implements PlanTask {
                   new RefusedException(
                       RefusalCodes.VERSION_OUTDATED,
                       Sentence.of("plan.check.outdated", survey.nameOfOwn(move.flight()))));
-      survey.addFlight(MovableFlight.loadForPlan(notice, surveyFactory));
+      survey.addFlight(MovableFlight.loadForPlan(notice, surveyFactory, /* isHeld= */ false));
       displacements.put(move.flight(), move.by());
       if (move.stay() != null) {
         rebuilt.put(move.flight(), stays.prepare(move.flight(), move.stay(), move.by()));

@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Holds the state of one conflict resolution plan, from the search for moves until they are
@@ -31,19 +33,24 @@ final class PlanRun {
   /** The moves that the officer did not choose when the plan was last applied. */
   private volatile List<String> leftOut = List.of();
 
+  /** The flights that the search did not move, because they were left out of earlier plans. */
+  private final Set<NoticeRef> held;
+
   private final Supplier<ProposedPlan> proposal;
   private volatile Progress progress;
 
   PlanRun(String id, Instant startedAt, boolean useDoubledLimits, PlanSearch search) {
-    this(id, startedAt, useDoubledLimits, search::proposal, search.progress());
+    this(id, startedAt, useDoubledLimits, search.held(), search::proposal, search.progress());
   }
 
   private PlanRun(
       String id,
       Instant startedAt,
       boolean useDoubledLimits,
+      Set<NoticeRef> held,
       Supplier<ProposedPlan> proposal,
       Progress progress) {
+    this.held = held;
     this.id = id;
     this.startedAt = startedAt;
     this.useDoubledLimits = useDoubledLimits;
@@ -56,7 +63,7 @@ final class PlanRun {
       String id, Instant startedAt, boolean useDoubledLimits, ProposedPlan proposal) {
     var progress =
         new Progress(PlanState.READY, Sentence.of("plan.interrupted"), 0, proposal.moves().size());
-    PlanRun run = new PlanRun(id, startedAt, useDoubledLimits, () -> proposal, progress);
+    PlanRun run = new PlanRun(id, startedAt, useDoubledLimits, Set.of(), () -> proposal, progress);
     run.isInterrupted = true;
     return run;
   }
@@ -72,6 +79,19 @@ final class PlanRun {
             .filter(each -> !chosen.contains(each) && !movedFlights.contains(each.flight()))
             .map(each -> each.view().entity())
             .toList();
+  }
+
+  /**
+   * Returns the flights that the next plan must not move. They are named by their versions, so an
+   * amendment releases a flight.
+   */
+  Set<NoticeRef> flightsToHold() {
+    return Stream.concat(
+            held.stream(),
+            proposal().moves().stream()
+                .filter(each -> leftOut.contains(each.view().entity()))
+                .map(ProposedPlan.Move::flight))
+        .collect(Collectors.toSet());
   }
 
   Progress progress() {
@@ -123,6 +143,8 @@ final class PlanRun {
             .toList(),
         proposed.remaining().stream().map(ProposedPlan.UnresolvedConflict::view).toList(),
         proposed.cautions(),
-        leftOut);
+        leftOut,
+        held.stream().map(each -> each.entity().hex()).sorted().toList(),
+        proposed.late());
   }
 }

@@ -3,14 +3,17 @@ package hotline.node.service.plan;
 import hotline.api.RefusedException;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.PlanViews.PlanState;
+import hotline.flight.Timing;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
 import hotline.node.details.ConflictTracker;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.details.RateLimitedException;
 import hotline.node.service.flown.LinkedFlights;
+import hotline.planner.LateTakeOffs;
 import hotline.planner.Obstacle;
 import hotline.planner.Planner;
 import hotline.planner.PlanningProblem;
@@ -27,7 +30,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +59,9 @@ final class PlanSearch implements PlanTask {
   private final Optional<Sentence> skippedPairs;
 
   private final List<Notice> ownNotices;
+
+  /** The flights that must not move, because an officer has left their moves out. */
+  private final Set<NoticeRef> held;
 
   /**
    * The flights whose surrounding traffic has to be obtained. The first {@link
@@ -82,7 +90,8 @@ final class PlanSearch implements PlanTask {
       ConflictTracker conflictTracker,
       Function<NoticeRef, Optional<EnteredFlight>> enteredFlights,
       boolean useDoubledLimits,
-      boolean movesStays) {
+      boolean movesStays,
+      Set<NoticeRef> held) {
     this.enteredFlights = enteredFlights;
     this.surveyFactory = surveyFactory;
     survey = surveyFactory.newSurvey(useDoubledLimits);
@@ -96,6 +105,11 @@ final class PlanSearch implements PlanTask {
             .toList();
     skippedPairs = conflictTracker.describeSkippedPairs();
     ownNotices = surveyFactory.flown().recordedNotices();
+    this.held =
+        ownNotices.stream()
+            .map(Notice::versionRef)
+            .filter(held::contains)
+            .collect(Collectors.toSet());
     var inConflict =
         openConflicts.stream().map(each -> each.own().entity()).collect(Collectors.toSet());
     addToSurvey(ownNotices.stream().filter(each -> inConflict.contains(each.entity())).toList());
@@ -114,6 +128,11 @@ final class PlanSearch implements PlanTask {
     flightsToSurvey.forEach(each -> added.remove(each.versionRef()));
     return flightsToSurvey.addAll(
         ownNotices.stream().filter(each -> added.contains(each.versionRef())).toList());
+  }
+
+  /** Returns the flights that this search does not move, because an officer has left them out. */
+  Set<NoticeRef> held() {
+    return held;
   }
 
   /** Returns the proposed plan, which is empty until the search has finished. */
@@ -156,7 +175,8 @@ final class PlanSearch implements PlanTask {
     Notice next = flightsToSurvey.get(surveyedFlightCount);
     try {
       try {
-        survey.addFlight(MovableFlight.loadForPlan(next, surveyFactory));
+        survey.addFlight(
+            MovableFlight.loadForPlan(next, surveyFactory, held.contains(next.versionRef())));
         rateLimitWait.recordFlightAnswered();
       } catch (RateLimitedException rateLimitException) {
         hasWaitedForRateLimit = true;
@@ -197,7 +217,9 @@ final class PlanSearch implements PlanTask {
       if (surveying.isPresent()) {
         return surveying.get();
       }
-      problem = survey.toPlanningProblemForSearch(ownExtents);
+      problem =
+          withLateTakeOffs(
+              survey, ownExtents, it -> !surveyFactory.flown().phaseOf(it).mayHaveLeft());
       resolution = Planner.resolve(problem);
     } catch (RefusedException e) {
       return new Progress(
@@ -209,7 +231,13 @@ final class PlanSearch implements PlanTask {
             : stays.improve(problem, resolution);
     ProposedPlan found =
         ProposedPlan.of(
-            result, survey, openConflicts, surveyFailureByFlight, surveyFactory, enteredFlights);
+            result,
+            survey,
+            openConflicts,
+            surveyFailureByFlight,
+            held,
+            surveyFactory,
+            enteredFlights);
     List<Sentence> cautions = new ArrayList<>(skippedPairs.stream().toList());
     cautions.addAll(describeOpposedLevels(found, problem));
     cautions.addAll(
@@ -231,11 +259,40 @@ final class PlanSearch implements PlanTask {
         surveyedFlightCount);
   }
 
+  /**
+   * Returns a problem that also allows for late take-offs. It uses only the volumes that are known
+   * already, so no enquiry gets wider.
+   *
+   * @param isOnGround tests the flights of this party
+   */
+  private PlanningProblem<NoticeRef> withLateTakeOffs(
+      TrafficSurvey known, Map<NoticeRef, Extents> ownExtents, Predicate<Notice> isOnGround) {
+    long reachUs = known.limits().limitUs() + LateTakeOffs.DELAY_MAX_US;
+    for (Extents each : ownExtents.values()) {
+      known.addKnownTrafficIn(new Extents(new Timing(-reachUs, reachUs).applyTo(each.list())));
+    }
+    PlanningProblem<NoticeRef> problem = known.toPlanningProblemForSearch(ownExtents);
+    Set<NoticeRef> onGround =
+        Stream.concat(
+                ownNotices.stream().filter(isOnGround),
+                problem.others().stream()
+                    .map(each -> known.otherPartyNotice(each.id()))
+                    .filter(PlanSearch::isNotActivated))
+            .map(Notice::versionRef)
+            .collect(Collectors.toSet());
+    return problem.withLateTakeOffs(onGround::contains);
+  }
+
+  private static boolean isNotActivated(Notice flight) {
+    return flight.state() == NoticeState.ACCEPTED;
+  }
+
   /** Surveys the stays of one flight, and returns the progress, or empty if none is left. */
   private Optional<Progress> surveyNextStay(StayMoves moves, Map<NoticeRef, Extents> ownExtents) {
     if (staysToSurvey == null) {
       staysToSurvey =
-          Planner.resolveBriefly(survey.withoutRoutes().toPlanningProblemForSearch(ownExtents))
+          Planner.resolveBriefly(
+                  withLateTakeOffs(survey.withoutRoutes(), ownExtents, PlanSearch::isNotActivated))
               .remaining()
               .stream()
               .map(Resolution.RemainingConflict::flight)

@@ -12,6 +12,7 @@ import hotline.api.view.FlightMoves;
 import hotline.api.view.PlanViews;
 import hotline.api.view.PlanViews.PlanState;
 import hotline.api.view.PlanViews.RemainingReason;
+import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.node.base.ChangeCounter;
@@ -39,9 +40,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -149,8 +152,7 @@ public final class PlanService implements PlanApi, Closeable {
   public Reply submit(PlanRequest request) {
     try {
       return switch (request) {
-        case PlanRequest.Resolve(var useDoubledLimits, var movesStays) ->
-            startPlanning(Boolean.TRUE.equals(useDoubledLimits), Boolean.TRUE.equals(movesStays));
+        case PlanRequest.Resolve resolve -> startPlanning(resolve);
         case PlanRequest.Apply apply -> applyPlan(apply);
         case PlanRequest.Unable(String plan) ->
             answerUnableForUnresolvedConflicts(requireReadyPlan(plan).proposal());
@@ -270,10 +272,17 @@ public final class PlanService implements PlanApi, Closeable {
                     : Sentence.EMPTY));
   }
 
-  private synchronized Reply startPlanning(boolean useDoubledLimits, boolean movesStays) {
+  private synchronized Reply startPlanning(PlanRequest.Resolve request) {
     if (isApplyingPlan) {
       throw planBusyException();
     }
+    boolean useDoubledLimits = Boolean.TRUE.equals(request.twiceAsFar());
+    List<String> leaveOut = Objects.requireNonNullElse(request.leaveOut(), List.of());
+    Set<NoticeRef> held = new HashSet<>();
+    if (currentPlan != null && !Boolean.TRUE.equals(request.moveHeld())) {
+      held.addAll(currentPlan.flightsToHold());
+    }
+    leaveOut.forEach(each -> held.add(requireOwnNotice(each).versionRef()));
     PlanSearch search =
         new PlanSearch(
             surveyFactory,
@@ -282,7 +291,8 @@ public final class PlanService implements PlanApi, Closeable {
                 noticeService.enteredFlight(
                     flight.entity().hex(), Math.toIntExact(flight.version())),
             useDoubledLimits,
-            movesStays);
+            Boolean.TRUE.equals(request.moveStays()),
+            held);
     interruptedPlans.discard();
     String id = "P-%08X".formatted(random.nextInt());
     currentPlan = new PlanRun(id, context.clock().instant(), useDoubledLimits, search);

@@ -3,6 +3,7 @@ package hotline.node.service.plan;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Volume;
 import hotline.api.view.EnteredFlight;
+import hotline.api.view.PlanViews.LateConflicts;
 import hotline.api.view.PlanViews.PlannedMove;
 import hotline.api.view.PlanViews.RemainingConflict;
 import hotline.api.view.PlanViews.RemainingReason;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,10 +40,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param moves the moves, earliest flight first
  * @param cautions what the officer must know before applying them
+ * @param late null unless the plan has just been searched for
  */
 record ProposedPlan(
-    List<Move> moves, List<UnresolvedConflict> remaining, int conflicts, List<Sentence> cautions) {
-  static final ProposedPlan EMPTY = new ProposedPlan(List.of(), List.of(), 0, List.of());
+    List<Move> moves,
+    List<UnresolvedConflict> remaining,
+    int conflicts,
+    List<Sentence> cautions,
+    @Nullable LateConflicts late) {
+  static final ProposedPlan EMPTY = new ProposedPlan(List.of(), List.of(), 0, List.of(), null);
 
   /**
    * A conflict between a specific version of one of this party's notices and a specific version of
@@ -72,12 +79,14 @@ record ProposedPlan(
    * @param openConflicts the conflicts that were open when planning began
    * @param surveyFailureByFlight for each flight whose surrounding traffic could not be obtained,
    *     the reason
+   * @param held the flights whose moves an officer has left out of an earlier plan
    */
   static ProposedPlan of(
       StayMoves.Result result,
       TrafficSurvey survey,
       List<PairState> openConflicts,
       Map<EntityId, Sentence> surveyFailureByFlight,
+      Set<NoticeRef> held,
       TrafficSurvey.Factory node,
       Function<NoticeRef, Optional<EnteredFlight>> enteredFlights) {
     Resolution<NoticeRef> resolution = result.resolution();
@@ -112,7 +121,9 @@ record ProposedPlan(
                         ? Sentence.of("plan.why.allocated")
                         : node.traffic().arranged().hasArrangement(each.flight().entity())
                             ? Sentence.of("plan.arranged")
-                            : PlanText.explain(reason, flight, survey)));
+                            : held.contains(each.flight())
+                                ? Sentence.of("plan.why.held")
+                                : PlanText.explain(reason, flight, survey)));
           });
     }
     List<Move> moves =
@@ -127,11 +138,16 @@ record ProposedPlan(
             .sorted(Comparator.comparing(each -> each.view().start()))
             .toList();
     int resolved = moves.stream().mapToInt(each -> each.resolves().size()).sum();
-    return new ProposedPlan(moves, List.copyOf(remaining), resolved + remaining.size(), List.of());
+    return new ProposedPlan(
+        moves,
+        List.copyOf(remaining),
+        resolved + remaining.size(),
+        List.of(),
+        LateConflicts.of(resolution.expectedBefore(), resolution.expectedAfter()));
   }
 
   ProposedPlan withCautions(List<Sentence> all) {
-    return new ProposedPlan(moves, remaining, conflicts, List.copyOf(all));
+    return new ProposedPlan(moves, remaining, conflicts, List.copyOf(all), late);
   }
 
   private static UnresolvedConflict toUnresolvedConflict(

@@ -85,7 +85,7 @@ record SavedPlan(String id, long startedUs, boolean twiceAsFar, List<SavedMove> 
               saved.id(),
               Micros.toInstant(saved.startedUs()),
               saved.twiceAsFar(),
-              new ProposedPlan(moves, List.of(), conflicts, List.of())));
+              new ProposedPlan(moves, List.of(), conflicts, List.of(), null)));
     } catch (JacksonException | IllegalArgumentException unreadable) {
       return Optional.empty();
     }

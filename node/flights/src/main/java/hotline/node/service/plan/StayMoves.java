@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -172,25 +173,26 @@ final class StayMoves {
   Result improve(PlanningProblem<NoticeRef> problem, Resolution<NoticeRef> resolution) {
     var search =
         new StaySearch(
-            survey.traffic(), MoveCautions.flightsAfter(resolution.displacements(), survey));
+            survey.traffic(),
+            MoveCautions.flightsAfter(resolution.displacements(), survey),
+            problem.mayBeLate());
+    Map<NoticeRef, FlownFlight> beforeStays = Map.copyOf(search.planned());
     Map<NoticeRef, FlightMove<NoticeRef>> moves = new LinkedHashMap<>();
     resolution.moves().forEach(each -> moves.put(each.flight(), each));
     List<RemainingConflict<NoticeRef>> remaining = new ArrayList<>(resolution.remaining());
-    Map<NoticeRef, Choice> choices = new HashMap<>();
+    Map<NoticeRef, Choice> choices = new LinkedHashMap<>();
     for (NoticeRef ref : remaining.stream().map(RemainingConflict::flight).distinct().toList()) {
       Map<StayMove, FlightAirspace> candidates = candidatesByFlight.get(ref);
       if (candidates == null) {
         continue;
       }
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
-      List<Displacement> shifts =
-          Planner.movesWithinLimits(problem, ref).stream()
-              .filter(it ->
-                  it.feet() <= 0
-                      || survey
-                          .terrainConstraintsOf(flight)
-                          .permits(it.feet(), flight.movesFromUs()))
-              .toList();
+      SequencedMap<Displacement, Integer> shifts = Planner.movesWithinLimits(problem, ref);
+      shifts
+          .keySet()
+          .removeIf(it ->
+              it.feet() > 0
+                  && !survey.terrainConstraintsOf(flight).permits(it.feet(), flight.movesFromUs()));
       search
           .choose(
               flight.flown(),
@@ -223,8 +225,21 @@ final class StayMoves {
                     search.flightsThatMustMove(flight.flown(), choice.flight())));
           });
     }
+    double expectedAfter = resolution.expectedAfter();
+    for (Choice each : choices.values()) {
+      NoticeRef ref = each.flight().ref();
+      FlownFlight present = survey.findMovableFlight(ref).orElseThrow().flown();
+      expectedAfter +=
+          search.expectedConflictsOf(each.flight())
+              - search.expectedConflictsOf(beforeStays.getOrDefault(ref, present));
+    }
     return new Result(
-        new Resolution<>(List.copyOf(moves.values()), remaining, resolution.conflictsBefore()),
+        new Resolution<>(
+            List.copyOf(moves.values()),
+            remaining,
+            resolution.conflictsBefore(),
+            resolution.expectedBefore(),
+            Math.max(0, expectedAfter)),
         choices);
   }
 
@@ -258,7 +273,7 @@ final class StayMoves {
       boolean checksOwnFlights) {
     Map<NoticeRef, FlownFlight> planned = MoveCautions.flightsAfter(moves, survey);
     choices.forEach((ref, choice) -> planned.put(ref, choice.flight()));
-    var search = new StaySearch(survey.traffic(), planned);
+    var search = new StaySearch(survey.traffic(), planned, _ -> false);
     choices.forEach((ref, choice) -> {
       MovableFlight flight = survey.findMovableFlight(ref).orElseThrow();
       Optional<KnownTraffic.Source> obstacle =

@@ -240,12 +240,15 @@ final class TrafficSurvey {
    * not known.
    */
   void addFlightWithoutEnquiry(MovableFlight flight) {
-    for (Extents extents : reachOf(flight)) {
-      enquiryClient
-          .findNearbyNotices(extents, terms)
-          .forEach(each -> otherPartyNotices.put(each.versionRef(), each));
-    }
+    reachOf(flight).forEach(this::addKnownTrafficIn);
     movableFlights.put(flight.ref(), flight);
+  }
+
+  /** Adds what is already known of the other parties' flights in some extents. It asks nobody. */
+  void addKnownTrafficIn(Extents extents) {
+    enquiryClient
+        .findNearbyNotices(extents, terms)
+        .forEach(each -> otherPartyNotices.put(each.versionRef(), each));
   }
 
   private List<Extents> reachOf(MovableFlight flight) {

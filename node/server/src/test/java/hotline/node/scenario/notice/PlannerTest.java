@@ -31,6 +31,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -113,6 +114,42 @@ class PlannerTest {
       line.waitUntil(
           () -> line.findNotice(south, flight).version() == 3, "the flight is declared again");
       assertSucceeded(south.submit(new NoticeRequest.Shift(flight, 500L, null, null)));
+    }
+  }
+
+  @Test
+  void moveThatWasLeftOutIsProposedAgainOnlyOnRequest() throws Exception {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      PlannerFixture planner = new PlannerFixture(line);
+      LineApi north = line.north();
+      List<String> flights = new ArrayList<>();
+      for (int start : List.of(60, 180, 300)) {
+        planner.declareFlight(
+            line.south(),
+            planner.blockNotice("S" + start, WEST_POSITION, 200, 210, start, start + 60));
+        flights.add(
+            planner.declareFlight(
+                north,
+                planner.blockNotice("N" + start, WEST_POSITION, 200, 210, start, start + 60)));
+      }
+      planner.awaitConflicts(3);
+      assertSucceeded(
+          north.submit(new PlanRequest.Resolve(false, false, flights.subList(0, 1), null)));
+      Plan first = planner.awaitPlannerFinished(north);
+      assertThat(first.moves()).extracting(PlannedMove::entity).isEqualTo(flights.subList(1, 3));
+      var _ = planner.applyPlan(north, first, flights.get(2));
+      planner.awaitConflicts(2);
+
+      Plan second = planner.createPlan(north, true);
+      assertThat(second.moves()).isEmpty();
+      assertThat(second.held()).containsExactlyInAnyOrderElementsOf(flights.subList(0, 2));
+      assertThat(second.remaining())
+          .hasSize(2)
+          .allMatch(it -> it.why().key().equals("plan.why.held"));
+      assertThat(north.planner().findShift(flights.getFirst())).isPresent();
+
+      assertSucceeded(north.submit(new PlanRequest.Resolve(false, false, null, true)));
+      assertThat(planner.awaitPlannerFinished(north).moves()).hasSize(2);
     }
   }
 
@@ -214,7 +251,7 @@ class PlannerTest {
       line.unreachableTargets.clear();
       assertThat(planner.createPlan(south, false).moves())
           .extracting(PlannedMove::seconds)
-          .containsExactly(360L);
+          .containsExactly(600L);
 
       assertSucceeded(south.submit(new PlanRequest.Lock(flight, false, true)));
       assertThat(remainingConflictReasons(planner.createPlan(south, false)))
