@@ -71,8 +71,9 @@ class UsageTest {
       assertThat(result.err()).startsWith("hotline: ").doesNotContain("Exception", "null");
       assertThat(result.out()).isEmpty();
     }
-    assertThat(Cli.run("up --disclosure exact --party north --data", file).err())
-        .contains("Cannot write in " + file + ": give a writable folder");
+    for (String command : List.of("up --data", "up --disclosure exact --party north --data")) {
+      assertThat(Cli.run(command, file).err()).contains(file + " is a file: give a folder");
+    }
   }
 
   @GateTest

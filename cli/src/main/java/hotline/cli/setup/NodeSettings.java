@@ -72,6 +72,9 @@ public final class NodeSettings {
    *     for the user
    */
   public NodeConfig loadConfig(Path data) throws IOException {
+    if (Files.isRegularFile(data)) {
+      throw new IOException(data + " is a file: give a folder for the node's data.");
+    }
     NodeConfigFile all = readWithOverrides(data);
     NodeConfig config;
     if (!all.values().has("party") && !StoredFiles.exists(data.resolve(NodeConfigFile.FILE_NAME))) {
