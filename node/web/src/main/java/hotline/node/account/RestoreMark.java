@@ -18,7 +18,10 @@ public final class RestoreMark {
   private final Path file;
   private final FileCache<Boolean> cache;
 
-  /** No folder is restored while its node runs, so an absent mark is never looked for again. */
+  /**
+   * Whether the mark has been found to be absent. The disk is not read again after that, because a
+   * folder cannot be restored while its node is running.
+   */
   private volatile boolean isKnownAbsent;
 
   private RestoreMark(Path folder) {
