@@ -81,7 +81,7 @@ public final class FlightDelay {
     long shiftUs =
         progress.overstayUs() > 0 && delayUs > bufferUs(airspace.flown(), terms) / 2
             ? STEP_US * Math.ceilDiv(delayUs, STEP_US)
-            : roundedUs(airspace.flown(), delayUs, terms);
+            : offeredUs(airspace.flown(), delayUs, terms);
     return airspace.staysInBlocks(shiftUs, nowUs) ? shiftUs : 0;
   }
 
@@ -90,21 +90,27 @@ public final class FlightDelay {
     return Math.min(DELAY_MAX_US, STAY_STEP_US * Math.ceilDiv(shiftUs + STEP_US, STAY_STEP_US));
   }
 
-  /** Returns the shift, in whole minutes, that a delay calls for. It is 0 within the buffer. */
+  /**
+   * Returns the shift, in whole minutes, that a delay calls for. It is 0 within the buffer, and for
+   * an aircraft that is more than an hour early.
+   */
   public static long roundedUs(FlownRoute route, long delayUs, SeparationTerms terms) {
-    return Math.abs(delayUs) <= bufferUs(route, terms) + MARGIN_US
-            || Math.abs(delayUs) > DELAY_MAX_US
+    return Math.abs(delayUs) <= bufferUs(route, terms) + MARGIN_US || delayUs < -DELAY_MAX_US
         ? 0
         : STEP_US * Math.round((double) delayUs / STEP_US);
   }
 
+  private static long offeredUs(FlownRoute route, long delayUs, SeparationTerms terms) {
+    return delayUs > DELAY_MAX_US ? 0 : roundedUs(route, delayUs, terms);
+  }
+
   /**
-   * Returns the amendment that a delay calls for. It is {@link #roundedUs}, or 0 while the blocks
-   * of a broad flight cover the rest of the flight.
+   * Returns the amendment that an officer is offered for a delay. It is {@link #roundedUs} for a
+   * delay of up to an hour, but 0 while the blocks of a broad flight cover the rest of the flight.
    */
   public static long shiftUs(
       FlightAirspace airspace, long delayUs, long nowUs, SeparationTerms terms) {
-    long shiftUs = roundedUs(airspace.flown(), delayUs, terms);
+    long shiftUs = offeredUs(airspace.flown(), delayUs, terms);
     return airspace.staysInBlocks(shiftUs, nowUs) ? 0 : shiftUs;
   }
 

@@ -48,6 +48,9 @@ class FlightDelayTest {
     assertThat(FlightDelay.shiftUs(exact, 25_000_000, 0, SEPARATION)).isZero();
     assertThat(FlightDelay.shiftUs(exact, 100_000_000, 0, SEPARATION)).isEqualTo(2 * MINUTE_US);
     assertThat(FlightDelay.shiftUs(exact, 61 * MINUTE_US, 0, SEPARATION)).isZero();
+    assertThat(FlightDelay.roundedUs(exact.flown(), 61 * MINUTE_US + 9_000_000, SEPARATION))
+        .isEqualTo(61 * MINUTE_US);
+    assertThat(FlightDelay.roundedUs(exact.flown(), -61 * MINUTE_US, SEPARATION)).isZero();
 
     var broad = FlightAirspace.broad(route(47, 47.5));
     assertThat(FlightDelay.shiftUs(broad, 7 * MINUTE_US, 0, SEPARATION)).isZero();

@@ -27,7 +27,10 @@ public sealed interface FlightFact {
    */
   record WaitAccepted(long madeUs, long version, long takeOffUs) implements OnGroundPress {}
 
-  /** Works like {@link WaitAccepted} for a take-off at once. */
+  /**
+   * An officer has accepted an immediate take-off. Like {@link WaitAccepted}, it counts only while
+   * the flight has this take-off time.
+   */
   record ReleaseAccepted(long madeUs, long version, long takeOffUs) implements OnGroundPress {}
 
   /** An officer has said that the aircraft is still on the ground. */
@@ -37,7 +40,8 @@ public sealed interface FlightFact {
    * The aircraft has taken off.
    *
    * @param origin where the flight's route began at that time
-   * @param isCertain false if the time is only that of a report, so that the flight keeps its times
+   * @param isCertain false if the time is merely that of a report, such as an activation for
+   *     taxiing. The flight is not amended to such a time
    */
   record TookOff(long madeUs, long atUs, Position origin, boolean isCertain) implements Press {}
 
@@ -51,8 +55,10 @@ public sealed interface FlightFact {
    * A trusted track shows the aircraft on its route.
    *
    * @param strip the number of the aircraft's strip, which outlasts its tracks
-   * @param sinceUs when that aircraft was first seen on the route
-   * @param leftBase whether it was then near the place of the take-off
+   * @param sinceUs when that aircraft was first seen on the route. An aircraft that joins a
+   *     formation which is already being followed has the formation's value, as it has for {@code
+   *     leftBase}
+   * @param leftBase whether it was then near the place of the take-off, and on its way out
    * @param version the version of the notice on whose route it was measured
    * @param realStartUs when that route would begin if it had the measured delay
    * @param leg the index of the aircraft's leg in a sortie
@@ -67,7 +73,13 @@ public sealed interface FlightFact {
       long realStartUs,
       int leg,
       long overstayUs)
-      implements FlightFact {}
+      implements FlightFact {
+    /** Returns this measurement with the {@code sinceUs} and {@code leftBase} of an earlier one. */
+    public Seen withFirstSighting(Seen first) {
+      return new Seen(
+          strip, track, first.sinceUs, first.leftBase, version, realStartUs, leg, overstayUs);
+    }
+  }
 
   /** The track that was {@link Seen} no longer gives a delay. */
   record LeftRoute() implements FlightFact {}
@@ -75,7 +87,7 @@ public sealed interface FlightFact {
   /** All aircraft of the flight are seen on the ground at its landing place, after its last leg. */
   record LandingSeen() implements FlightFact {}
 
-  /** The record has the times that follow from the latest press. */
+  /** The flight has been declared with the times that follow from the latest press. */
   record RealTimeDeclared() implements FlightFact {}
 
   /** The node is about to amend the flight without a press. */

@@ -26,13 +26,13 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The facts about a flight that still hold. It is stored as JSON, so the names of its components
- * must not change.
+ * The state that results from the facts about one flight. It is stored as JSON, so the names of its
+ * components must not change.
  *
- * @param press the latest press that counts
+ * @param press the latest report about the take-off that is still in effect, or null
  * @param departureVersion the latest version that was declared for a wait or a take-off, or 0
  * @param owesAmendment whether the record may lack the times that follow from that press
- * @param seen the latest measurement of a track on the route
+ * @param seen the latest measurement of a track on the route, or null
  * @param automaticAmendments how often the node has amended the flight by itself
  */
 public record FlightLife(
@@ -46,10 +46,13 @@ public record FlightLife(
   /** The life of a flight to which nothing has happened. */
   public static final FlightLife NEW = new FlightLife(null, 0, false, null, Tracking.NONE, 0);
 
-  /** <i>Ready</i> ends a wait this shortly before its time, so that it needs no reminder. */
+  /**
+   * How long before its end a wait counts as over. If an officer presses <i>Ready</i> within this
+   * time, no reminder follows, and an aircraft that leaves within it does not contradict the wait.
+   */
   private static final long WAIT_LEAD_US = 60_000_000;
 
-  /** How much earlier or later than an officer has said an aircraft may be seen to leave. */
+  /** The largest difference at which an observed take-off agrees with a reported one. */
   private static final long AGREEING_US = 300_000_000;
 
   /** What has become of the track that was last {@link Seen}. */
@@ -108,7 +111,12 @@ public record FlightLife(
     return new FlightLife(press, departureVersion, owesAmendment, next, state, automaticAmendments);
   }
 
-  /** Returns the phase. Evidence that the aircraft has left outweighs all that is older. */
+  /** Returns whether an officer or a program has stated when the aircraft took off. */
+  public boolean hasCertainTakeOff() {
+    return press instanceof TookOff takeOff && takeOff.isCertain();
+  }
+
+  /** Returns the phase. Evidence that the aircraft has left overrides every earlier press. */
   public FlightPhase phase(FlightEvidence known) {
     boolean isTracked = tracking == Tracking.ON_ROUTE || tracking == Tracking.LANDED;
     boolean isTrackDenied = seen != null && saysOnGroundSince(seen.sinceUs());

@@ -11,7 +11,7 @@ public sealed interface FlightPhase {
    */
   record OnGround(OptionalLong waitUntilUs) implements FlightPhase {}
 
-  /** The flight has been amended for a take-off at once, but the aircraft is not yet released. */
+  /** The flight has been amended for an immediate take-off, but has not yet been activated. */
   record Releasing() implements FlightPhase {}
 
   /** The evidence is incomplete or contradictory. The flight is protected as if it were flying. */
@@ -41,7 +41,8 @@ public sealed interface FlightPhase {
 
   /**
    * Returns whether the flight must be treated as one that has left: it cannot start later, and a
-   * new level needs a climb or descent. A landing does not end this, because it can be forged.
+   * new level needs a climb or descent. This remains true after a landing, because the track that
+   * shows the landing can be forged.
    */
   default boolean mayHaveLeft() {
     return switch (this) {

@@ -1,7 +1,11 @@
 package hotline.simulator.sky;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.FlightCheck;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.request.NoticeRequest;
+import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
@@ -15,6 +19,10 @@ import org.jspecify.annotations.Nullable;
 abstract class FollowedFlightScenes extends LateRouteScenes {
   static final String BASE = SceneArea.place(0, 0).typedPlace();
 
+  static final String LONG_LEG = outboundTo(60) + ", land 500 ft]";
+  static final String HOP = outboundTo(9) + ", land 500 ft]";
+  static final String ROUND_TRIP = outboundTo(30) + "] to " + BASE + " [land 500 ft]";
+
   /** Returns the text of a sortie at 3,000 ft and 180 kt to a place, without its end. */
   static String outboundTo(double y) {
     return "%s [take off 500 ft, 180 kt, rate 2000 ft/min] to %s [FL030"
@@ -22,6 +30,7 @@ abstract class FollowedFlightScenes extends LateRouteScenes {
   }
 
   String declareSortie(String legs, int startS, boolean isBroad, String... members) {
+    List<String> earlier = ownFlights();
     var route =
         new NoticeRequest.Route(List.of(legs), null, null, null, at(startS).toString(), null, null);
     scene.north.submits(
@@ -31,11 +40,14 @@ abstract class FollowedFlightScenes extends LateRouteScenes {
             .broad(isBroad)
             .members(List.of(members))
             .build());
+    return ownFlights().stream().filter(each -> !earlier.contains(each)).findFirst().orElseThrow();
+  }
+
+  private List<String> ownFlights() {
     return scene.north.api().notices().notices(false).stream()
         .filter(each -> each.own())
-        .findFirst()
-        .orElseThrow()
-        .entity();
+        .map(each -> each.entity())
+        .toList();
   }
 
   /**
@@ -89,6 +101,29 @@ abstract class FollowedFlightScenes extends LateRouteScenes {
     var _ = scene.sky().submit("south", new NoticeRequest.Ready(flight));
     return Objects.requireNonNull(
         scene.south.api().departures().takeOff(flight).orElseThrow().answer());
+  }
+
+  FlightCheck southChecks(SceneArea block) {
+    var probe =
+        NoticeRequest.Declare.builder("transit").volumes(List.of(block.toVolume(scene.zero())));
+    return scene.south.api().flightChecks().checkFlight(probe.build());
+  }
+
+  /** Asserts that South's Check finds a conflict where an aircraft will be at the given second. */
+  void assertProtected(SceneAircraft aircraft, int second) {
+    FlightCheck check = southChecks(aircraft.blockAt(second));
+    assertThat(check.preview().conflicts())
+        .as(
+            "%s at %d s, declared as %s, checked as \"%s\"",
+            aircraft.callsign,
+            second,
+            ownFlights().stream().map(this::declaredSeconds).toList(),
+            check.summary())
+        .isNotEmpty();
+  }
+
+  void setHostPresent(boolean isPresent) {
+    scene.north.submits(new RecordRequest.Sequencer(isPresent));
   }
 
   void reportFlying(String flight, @Nullable String tookOff) {

@@ -15,9 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Lets HAWK1 turn, stop and lose its track as real sorties do, and checks what is declared. */
 @GateTest
 class FollowedSortieScenesTest extends FollowedFlightScenes {
-  private static final String LONG_LEG = outboundTo(60) + ", land 500 ft]";
-  private static final String HOP = outboundTo(9) + ", land 500 ft]";
-  private static final String ROUND_TRIP = outboundTo(30) + "] to " + BASE + " [land 500 ft]";
   private static final String WITH_STOP =
       outboundTo(9)
           + ", land 500 ft, stay 2 min] to %s [FL030, land 500 ft]"

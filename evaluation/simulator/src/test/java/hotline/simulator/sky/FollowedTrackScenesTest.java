@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Lets HAWK1 fly without any press, and checks which tracks the node follows. */
 @GateTest
 class FollowedTrackScenesTest extends FollowedFlightScenes {
-  private static final String LONG_LEG = outboundTo(60) + ", land 500 ft]";
-  private static final String HOP = outboundTo(9) + ", land 500 ft]";
 
   @Test
   void broadcastTrackActivatesALateFlightAndKeepsItsEarlierTimes() {

@@ -11,6 +11,7 @@ import hotline.api.request.TakeOffWords;
 import hotline.api.view.FlightStage;
 import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Reports the take-off of HAWK1, which has no track, and checks what South learns of it. */
@@ -84,6 +85,54 @@ class RealTakeOffScenesTest extends FollowedFlightScenes {
     // An aircraft that has left five minutes late is here then.
     assertThat(southIsReadyToCross(75, 600, 16).result())
         .isNotEqualTo(TakeOffResult.NO_KNOWN_CONFLICT);
+  }
+
+  @Test
+  void statedTimeReplacesTheRangeOfAnUnknownOneAndKeepsAMoveMadeBefore() {
+    String flight = declare(-600, 200, false);
+    scene.north.submits(new NoticeRequest.Shift(flight, 2_000L, 0L, null));
+    var band = own(flight).band();
+    scene.playUntil(0);
+    reportFlying(flight, TakeOffWords.UNKNOWN);
+    scene.playUntil(5);
+    scene.restartNorth();
+    scene.playUntil(10);
+    scene.north.submits(new NoticeRequest.CorrectTakeOff(flight, at(-200).toString()));
+    scene.playUntil(20);
+
+    assertThat(declaredSeconds(flight)).containsExactly(-230L, 2_230L);
+    assertThat(own(flight).band()).isEqualTo(band);
+  }
+
+  @Test
+  void statedTimeReplacesTheRangeOfARouteWithABandOfLevels() {
+    List<String> points = List.of(BASE, SceneArea.place(0, 200).typedPlace());
+    var route =
+        new NoticeRequest.Route(
+            points, null, "FL100", "FL150", at(-600).toString(), at(1_800).toString(), null);
+    scene.north.submits(NoticeRequest.Declare.builder("transit").route(route).build());
+    String flight = scene.north.api().notices().notices(false).getFirst().entity();
+    List<Long> planned = declaredSeconds(flight);
+    scene.playUntil(0);
+    reportFlying(flight, TakeOffWords.UNKNOWN);
+    scene.playUntil(5);
+    scene.north.submits(new NoticeRequest.CorrectTakeOff(flight, at(-200).toString()));
+    scene.playUntil(10);
+
+    assertThat(declaredSeconds(flight))
+        .containsExactly(planned.getFirst() + 400, planned.getLast() + 400);
+  }
+
+  @Test
+  void takeOffAsPlannedKeepsTheRangeOfAnUnknownOne() {
+    String flight = declare(-600, 200, false);
+    scene.playUntil(0);
+    reportFlying(flight, TakeOffWords.UNKNOWN);
+    scene.playUntil(5);
+    scene.north.submits(new NoticeRequest.CorrectTakeOff(flight, TakeOffWords.PLANNED));
+    scene.playUntil(10);
+
+    assertThat(declaredSeconds(flight).getFirst()).isLessThanOrEqualTo(-630L);
   }
 
   @Test

@@ -273,6 +273,13 @@ final class SceneAircraft {
     return least;
   }
 
+  /** Returns a small block that contains the aircraft at the given second. */
+  SceneArea blockAt(int second) {
+    State state = stateAt(second);
+    int feet = (int) state.feet;
+    return new SceneArea(state.x, state.y, 0.3, feet - 100, feet + 100, second - 2, second + 2);
+  }
+
   private State stateAt(int second) {
     while (flown.size() <= second * STEPS_PER_S) {
       State state = (flown.isEmpty() ? start : flown.getLast()).next();

@@ -27,6 +27,9 @@ public final class EnteredFlightStore {
       "CREATE TABLE IF NOT EXISTS flight_source (entity BLOB NOT NULL PRIMARY KEY,"
           + " reservation INTEGER NOT NULL, moves_permitted INTEGER NOT NULL) STRICT";
 
+  /** The member of a stored request which says that the node has changed only the times. */
+  public static final String RETIMED = "retimed";
+
   private static final int REVIEWED_AREAS_MAX = 50_000;
 
   private final NodeDatabase database;
@@ -152,6 +155,20 @@ public final class EnteredFlightStore {
     } catch (JacksonException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /** Returns the latest version, up to the given one, that is not marked as {@link #RETIMED}. */
+  public Optional<NoticeRef> findVersionBeforeRetiming(NoticeRef notice) throws IOException {
+    return database.readFirst(
+        "SELECT version FROM "
+            + OwnAirspaceStore.REQUESTS_SQL
+            + " WHERE entity = ? AND version <= ?"
+            + " AND CASE WHEN json_valid(typed) THEN json_type(typed, ?) END IS NULL"
+            + " ORDER BY version DESC LIMIT 1",
+        row -> new NoticeRef(notice.entity(), row.getLong(1)),
+        notice.entity().bytes(),
+        notice.version(),
+        "$." + RETIMED);
   }
 
   private record ExportedSource(boolean reservation, boolean movesPermitted) {}

@@ -1,15 +1,20 @@
 package hotline.node.service.declare;
 
+import hotline.airspace.TimeInterval;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
+import hotline.flight.GridBlocks;
+import hotline.flight.Sortie;
 import hotline.flight.Timing;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.own.EnteredFlightStore;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.StatementService;
@@ -76,10 +81,44 @@ public final class AsFlownAmendments {
     return reply.done() ? shiftFollowers(followers, shiftUs, reply) : reply;
   }
 
+  /**
+   * Returns an exact flight at its present times, but without the margin of time that {@link
+   * #follow} has added since the flight was last changed in any other way.
+   */
+  public FlightAirspace withoutAddedMargin(Notice flight) throws IOException {
+    FlightAirspace present = notices.ownAirspace(flight.versionRef());
+    FlownRoute earlier =
+        store
+            .enteredFlights()
+            .findVersionBeforeRetiming(flight.versionRef())
+            .map(notices::ownAirspace)
+            .orElse(present)
+            .flown();
+    return earlier.volumes().isEmpty() || durationUs(earlier) >= durationUs(present.flown())
+        ? present
+        : earlier
+            .shifted(referenceTimeUs(present.flown()) - referenceTimeUs(earlier))
+            .map(FlightAirspace::exact)
+            .orElse(present);
+  }
+
+  private static long durationUs(FlownRoute route) {
+    TimeInterval span = GridBlocks.spanOf(route.volumes());
+    return span.endUs() - span.startUs();
+  }
+
+  /** Returns a time of a route that moves with a shift, and does not depend on the margin. */
+  private static long referenceTimeUs(FlownRoute route) {
+    Sortie sortie = route.sortie();
+    return sortie != null
+        ? sortie.startUs()
+        : GridBlocks.spanOf(route.volumes()).startUs() + durationUs(route) / 2;
+  }
+
   /** Returns why {@link #follow} would fail at present, or an empty sentence. */
-  public Sentence obstacleTo(Notice flight, Timing timing, @Nullable Integer stay, Terms terms) {
-    FlightAirspace next =
-        followed(notices.ownAirspace(flight.versionRef()), timing, stay).orElse(null);
+  public Sentence obstacleTo(
+      Notice flight, FlightAirspace from, Timing timing, @Nullable Integer stay, Terms terms) {
+    FlightAirspace next = followed(from, timing, stay).orElse(null);
     if (next == null) {
       return Sentence.of("follow.impossible");
     }
@@ -91,17 +130,19 @@ public final class AsFlownAmendments {
   /**
    * Amends an exact flight so that it covers a range of delays, or has a longer stay. The flights
    * that continue it go with it, except a broad one that would need other blocks.
+   *
+   * @param from the flight's present airspace, or the result of {@link #withoutAddedMargin}
    */
-  public Reply follow(Notice flight, Timing timing, @Nullable Integer stay) {
+  public Reply follow(Notice flight, FlightAirspace from, Timing timing, @Nullable Integer stay) {
     List<Notice> followers = LinkedFlights.followersOf(flight, context, store);
-    Reply reply = follow(flight, airspace -> followed(airspace, timing, stay));
+    Reply reply = followAlone(flight, from, timing, stay);
     if (!reply.done() || timing.isAsDeclared()) {
       return reply;
     }
     for (Notice each : followers) {
       FlightAirspace airspace = notices.ownAirspace(each.versionRef());
       if (!airspace.isBroad()) {
-        var _ = follow(each, next -> followed(next, timing, null));
+        var _ = followAlone(each, airspace, timing, null);
       } else if (airspace.staysInBlocks(
           timing.latestUs(), Micros.fromInstant(context.clock().instant()))) {
         var _ = shiftFollower(each, timing.latestUs());
@@ -111,11 +152,13 @@ public final class AsFlownAmendments {
   }
 
   /** The amendment is no move, so it uses up none of the limits of the terms. */
-  private Reply follow(Notice flight, Function<FlightAirspace, Optional<FlightAirspace>> change) {
+  private Reply followAlone(
+      Notice flight, FlightAirspace from, Timing timing, @Nullable Integer stay) {
     return amend(
         new NoticeRequest.Shift(
             flight.entity().hex(), 0L, 0L, null, Math.toIntExact(flight.version())),
-        change,
+        /* isRetiming= */ stay == null,
+        _ -> followed(from, timing, stay),
         Reply.refused(RefusalCodes.SHIFT_NOT_ALLOWED, Sentence.of("follow.impossible")));
   }
 
@@ -185,12 +228,22 @@ public final class AsFlownAmendments {
         Reply.refused(RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing")));
   }
 
+  private Reply amend(
+      NoticeRequest.Shift shift,
+      Function<FlightAirspace, Optional<FlightAirspace>> change,
+      Reply ifImpossible) {
+    return amend(shift, /* isRetiming= */ false, change, ifImpossible);
+  }
+
   /**
    * Stores the amendment as the given shift, so that the flight keeps its entered text and its
    * earlier moves.
+   *
+   * @param isRetiming whether the node changes only the start of the flight and its margin of time
    */
   private Reply amend(
       NoticeRequest.Shift shift,
+      boolean isRetiming,
       Function<FlightAirspace, Optional<FlightAirspace>> change,
       Reply ifImpossible) {
     Terms terms = context.terms().orElse(null);
@@ -215,6 +268,9 @@ public final class AsFlownAmendments {
               ObjectNode stored = JsonMapper.shared().valueToTree(shift);
               if (earlier.isBroad() && !next.isBroad()) {
                 stored.put("broad", false);
+              }
+              if (isRetiming) {
+                stored.put(EnteredFlightStore.RETIMED, true);
               }
               return planning.declare(
                   PlanningService.nextVersionRef(current),

@@ -126,8 +126,8 @@ public final class FlownFlights {
     FlownRoute real = next.shifted(delayUs).orElse(next);
     List<ExactVolume> way =
         changeOf(flight, earlier, nowUs, terms).map(it -> it.additionsTo(real)).orElse(List.of());
-    // The second copy has the times of the route, so that it fits once the flight is shifted by its
-    // delay.
+    // The way is added twice: at its real times, and at the planned times of the route. The second
+    // copy has the right times once the flight has been shifted by its delay.
     return Stream.concat(
             way.stream().filter(each -> delayUs == 0 || each.volume().times().endUs() > nowUs),
             FlightDelay.delayed(way, -delayUs).stream())

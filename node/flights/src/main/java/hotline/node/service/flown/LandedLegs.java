@@ -57,7 +57,7 @@ final class LandedLegs {
    * Returns the declared time until which an aircraft has flown a sortie, if it has certainly
    * landed, or else {@link Sortie#BEFORE_FLIGHT_US}.
    *
-   * @param toDeclaredUs what converts a time of its track to the declared times
+   * @param toDeclaredUs the offset that converts a time of its track to a declared time
    */
   private static long flownUntilUs(Sortie sortie, Strips.Followed aircraft, long toDeclaredUs) {
     Strip strip = aircraft.strip();

@@ -24,12 +24,10 @@ import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.notice.NoticeService;
 import hotline.safetynet.flight.ConformanceStatus;
-import hotline.safetynet.flight.PlanAdherence;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.report.Place;
 import hotline.traffic.track.Track;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -56,18 +54,12 @@ public final class MeasuredDelays {
   private static final long KEPT_US = 180_000_000;
 
   private static final long SIGHTING_AGE_MAX_US = 20_000_000;
-  private static final int FLYING_MILLIKNOTS = 45_000;
 
   /** An aircraft that is first seen on its route this near to its origin has left from there. */
   private static final long BASE_RADIUS_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
 
-  /** The states in which an aircraft is airborne at a trusted position. */
-  private static final Set<PlanAdherence> COMPARED =
-      EnumSet.of(
-          PlanAdherence.NOT_ACTIVE,
-          PlanAdherence.INSIDE,
-          PlanAdherence.LEAVING,
-          PlanAdherence.OUTSIDE);
+  /** How far ahead of its formation an aircraft may be when it is first seen away from the base. */
+  private static final long AHEAD_MAX_US = 60_000_000;
 
   /**
    * The delay of an aircraft on the route of a flight, which includes any local shift.
@@ -111,6 +103,8 @@ public final class MeasuredDelays {
   /**
    * The delays at one time. A new instance means that they have been measured again.
    *
+   * @param byTrack the delay of each aircraft, including the members of formations
+   * @param byFlight the delay of each flight's leader, or else of its member that was seen last
    * @param tracked the live flights whose delay a track has ever given
    */
   public record Snapshot(
@@ -159,9 +153,12 @@ public final class MeasuredDelays {
                 .filter(each ->
                     each.party().equals(context.party()) && each.mode() == context.config().mode())
                 .collect(Collectors.toMap(Notice::entity, each -> each)));
-    Map<String, Delay> byTrack = findByTrack(picture, live, terms, nowUs);
+    var tracks = new MeasurableTracks(picture.flights());
+    Map<String, Delay> byTrack = findByTrack(tracks, picture.clockOffsetUs(), live, terms, nowUs);
     Map<EntityId, Delay> byFlight = new HashMap<>();
-    byTrack.values().forEach(each -> byFlight.merge(each.flight.entity(), each, nearestInTime()));
+    byTrack
+        .values()
+        .forEach(each -> byFlight.merge(each.flight.entity(), each, leaderFirst(tracks)));
     Set<EntityId> tracked = new HashSet<>(last.tracked);
     tracked.retainAll(live.keySet());
     tracked.addAll(byFlight.keySet());
@@ -193,24 +190,28 @@ public final class MeasuredDelays {
         .flatMap(delay -> carriedOver(delay, flight));
   }
 
-  /** A delay needs no height, but an aircraft without a comparable one must be too fast to taxi. */
-  private static boolean givesDelay(PlanAdherence state, Track track) {
-    return COMPARED.contains(state)
-        || (state == PlanAdherence.NO_HEIGHT
-            && Objects.requireNonNullElse(track.speedMilliknots(), 0) >= FLYING_MILLIKNOTS);
+  private static BinaryOperator<Delay> leaderFirst(MeasurableTracks tracks) {
+    return BinaryOperator.maxBy(
+        Comparator.comparing(
+                (Delay each) -> tracks.isLeaderInAir(each.flight.entity(), stripOf(each)))
+            .thenComparingLong(Delay::foundUs)
+            .thenComparingLong(MeasuredDelays::stripOf));
   }
 
-  private static BinaryOperator<Delay> nearestInTime() {
-    return BinaryOperator.minBy(Comparator.comparingLong(each -> Math.abs(each.us())));
+  private static long stripOf(Delay seen) {
+    return Objects.requireNonNull(seen.sighting).strip();
   }
 
   /**
-   * Returns the delay of each aircraft. One that fits several flights is flying the one that is
-   * nearest in time. An aircraft whose track is lost or doubtful keeps its last delay, but an early
-   * one only until the end of its flight.
+   * Returns the delay of each aircraft. An aircraft whose track is lost or doubtful keeps its last
+   * delay, but an early one only until the end of its flight.
    */
   private Map<String, Delay> findByTrack(
-      TrafficPicture picture, Map<EntityId, Notice> live, Terms terms, long nowUs) {
+      MeasurableTracks tracks,
+      long clockOffsetUs,
+      Map<EntityId, Notice> live,
+      Terms terms,
+      long nowUs) {
     Map<String, Delay> earlier = new HashMap<>();
     last.byTrack.forEach((track, delay) ->
         Optional.ofNullable(live.get(delay.flight.entity()))
@@ -223,20 +224,32 @@ public final class MeasuredDelays {
     }
     Map<String, Delay> byTrack = new HashMap<>();
     Set<String> compared = new HashSet<>();
-    for (ConformanceStatus status : picture.flights().statuses()) {
-      Track track = status.track();
-      Notice flight = live.get(status.notice().entity());
-      if (track != null && flight != null && givesDelay(status.state(), track)) {
-        compared.add(track.mainId());
-        measure(flight, track, earlier.get(track.mainId()), picture, terms, nowUs)
-            .ifPresent(delay -> byTrack.merge(track.mainId(), delay, nearestInTime()));
+    for (MeasurableTracks.Flying each : tracks.flying()) {
+      Notice flight = live.get(each.flight());
+      String track = each.track().mainId();
+      if (flight != null) {
+        compared.add(track);
+        fixOf(each.track(), clockOffsetUs)
+            .flatMap(fix -> measure(flight, each, fix, earlier.get(track), tracks, terms, nowUs))
+            .ifPresent(delay -> byTrack.putIfAbsent(track, delay));
       }
     }
-    Set<EntityId> measured =
-        byTrack.values().stream().map(each -> each.flight.entity()).collect(Collectors.toSet());
+    Map<EntityId, Set<Long>> measuredStrips =
+        byTrack.values().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.flight.entity(),
+                    Collectors.mapping(MeasuredDelays::stripOf, Collectors.toSet())));
     earlier.forEach((track, delay) -> {
+      EntityId flight = delay.flight.entity();
+      Set<Long> measured = measuredStrips.get(flight);
+      // A new measurement replaces all earlier ones, except those of the flight's other aircraft.
+      boolean isReplaced =
+          measured != null
+              && (measured.contains(stripOf(delay))
+                  || !tracks.isAircraftOf(flight, stripOf(delay)));
       if ((!compared.contains(track) || Math.abs(nowUs - delay.foundUs) < KEPT_US)
-          && !measured.contains(delay.flight.entity())
+          && !isReplaced
           && !delay.hasEndedEarlyBy(nowUs)) {
         byTrack.putIfAbsent(track, delay);
       }
@@ -251,24 +264,27 @@ public final class MeasuredDelays {
         .map(progress -> new Delay(flight, route, progress, delay.sighting, delay.foundUs));
   }
 
-  private Optional<Delay> measure(
-      Notice flight,
-      Track track,
-      @Nullable Delay earlier,
-      TrafficPicture picture,
-      Terms terms,
-      long nowUs) {
+  private static Optional<Itinerary.Fix> fixOf(Track track, long clockOffsetUs) {
     Place place = track.place();
     Integer direction = track.trackMillidegrees();
-    if (place == null || direction == null) {
-      return Optional.empty();
-    }
+    return place == null || direction == null
+        ? Optional.empty()
+        : Optional.of(
+            new Itinerary.Fix(
+                new Position(place.latNanodegrees(), place.lngNanodegrees()),
+                direction,
+                track.placeUs() + clockOffsetUs));
+  }
+
+  private Optional<Delay> measure(
+      Notice flight,
+      MeasurableTracks.Flying aircraft,
+      Itinerary.Fix fix,
+      @Nullable Delay earlier,
+      MeasurableTracks tracks,
+      Terms terms,
+      long nowUs) {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
-    var fix =
-        new Itinerary.Fix(
-            new Position(place.latNanodegrees(), place.lngNanodegrees()),
-            direction,
-            track.placeUs() + picture.clockOffsetUs());
     Delay known =
         earlier != null && earlier.flight.entity().equals(flight.entity()) ? earlier : null;
     Itinerary itinerary = itineraryOf(flight, airspace);
@@ -285,59 +301,65 @@ public final class MeasuredDelays {
                 .filter(each -> each.timing(terms).earliestUs() > 0)
                 .map(Delay::progress)
                 .orElse(null);
+    boolean hasLanded =
+        notices.lives().lifeOf(flight.entity()).tracking() == FlightLife.Tracking.LANDED;
     return itinerary
         .measure(fix, last, terms.separation())
         .filter(next ->
             known == null || !itinerary.mayBeTurning(known.progress, known.foundUs, next, nowUs))
-        .map(progress ->
-            new Delay(
-                flight,
-                airspace.flown(),
-                progress,
-                toSighting(
-                    flight, airspace.flown(), track, fix, progress, known, itinerary, picture),
-                nowUs));
+        // An aircraft that takes off again from its landing place is not arriving there late.
+        .filter(next -> !hasLanded || !itinerary.isAtEnd(next, fix.atUs()))
+        .map(progress -> {
+          FlownRoute route = airspace.flown();
+          boolean isLeavingBase =
+              itinerary.departureUs().isPresent()
+                  && !itinerary.isReturning(progress, fix.atUs())
+                  && fix.position().distanceMm(route.origin()) <= BASE_RADIUS_MM
+                  && progress.leg() <= 1;
+          var seen =
+              new Seen(
+                  aircraft.strip(),
+                  aircraft.track().mainId(),
+                  fix.atUs(),
+                  isLeavingBase,
+                  flight.version(),
+                  route.startUs() + progress.measuredUs(),
+                  progress.leg(),
+                  progress.overstayUs());
+          return new Delay(
+              flight, route, progress, withHistory(flight.entity(), seen, known, tracks), nowUs);
+        });
   }
 
-  /** Where and when an aircraft was first seen on its route stays the same while its strip does. */
-  private Seen toSighting(
-      Notice flight,
-      FlownRoute route,
-      Track track,
-      Itinerary.Fix fix,
-      Progress progress,
-      @Nullable Delay known,
-      Itinerary itinerary,
-      TrafficPicture picture) {
-    long strip =
-        picture.flights().strips().all().stream()
-            .filter(each -> each.track() != null && each.track().id().equals(track.id()))
-            .mapToLong(each -> each.strip().number())
-            .findAny()
-            .orElse(-1);
-    FlightLife life = notices.lives().lifeOf(flight.entity());
-    Seen first = known != null ? known.sighting : life.seen();
-    boolean isAtBase =
-        itinerary.departureUs().isPresent()
-            && !itinerary.isReturning(progress, fix.atUs())
-            && fix.position().distanceMm(route.origin()) <= BASE_RADIUS_MM
-            && progress.leg() <= 1;
-    // An aircraft that has arrived, or has taken off in the other direction, may set out later.
-    if (first != null && (first.strip() != strip || (isAtBase && !first.leftBase()))) {
-      first = null;
+  /**
+   * Returns a new sighting with the time and the place at which its aircraft was first seen on the
+   * route. An aircraft that joins a formation which the node follows takes those of the formation,
+   * because a wingman may leave much later, or may transmit only once it has fallen behind.
+   */
+  private Seen withHistory(
+      EntityId flight, Seen next, @Nullable Delay known, MeasurableTracks tracks) {
+    FlightLife life = notices.lives().lifeOf(flight);
+    Seen stored = life.seen();
+    Seen own = known != null ? known.sighting : stored;
+    if (own != null && own.strip() == next.strip() && own.leftBase()) {
+      return next.withFirstSighting(own);
     }
-    return new Seen(
-        strip,
-        track.mainId(),
-        first == null ? fix.atUs() : first.sinceUs(),
-        first == null ? isAtBase : first.leftBase(),
-        flight.version(),
-        route.startUs() + progress.measuredUs(),
-        progress.leg(),
-        progress.overstayUs());
+    if (stored != null
+        && life.mayFollow(stored)
+        && tracks.isAircraftOf(flight, stored.strip())
+        && (next.leftBase() || next.realStartUs() >= stored.realStartUs() - AHEAD_MAX_US)) {
+      return next.withFirstSighting(stored);
+    }
+    // An aircraft that has arrived, or has taken off in the other direction, may set out later.
+    return own != null && own.strip() == next.strip() && !next.leftBase()
+        ? next.withFirstSighting(own)
+        : next;
   }
 
-  /** A route with a band of levels has only blocks, so its centre line comes from its entry. */
+  /**
+   * Returns the itinerary of a flight. A route with a band of levels is declared as blocks, so its
+   * centre line is taken from the points that the officer has entered.
+   */
   public Itinerary itineraryOf(Notice flight, FlightAirspace airspace) {
     FlownRoute route = airspace.flown();
     EnteredFlight entered =
@@ -390,7 +412,7 @@ public final class MeasuredDelays {
     return place == null
             || milliknots == null
             || ageUs > SIGHTING_AGE_MAX_US
-            || !COMPARED.contains(statuses.getFirst().state())
+            || !MeasurableTracks.COMPARED.contains(statuses.getFirst().state())
         ? Optional.empty()
         : Optional.of(
             new ChangeOfPlan.Sighting(

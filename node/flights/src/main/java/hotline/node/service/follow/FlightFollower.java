@@ -3,6 +3,7 @@ package hotline.node.service.follow;
 import hotline.api.Reply;
 import hotline.api.query.FlightAttentionApi.FollowedFlight;
 import hotline.api.view.PlanViews;
+import hotline.flight.FlightAirspace;
 import hotline.flight.Timing;
 import hotline.flight.life.FlightFact;
 import hotline.flight.life.FlightFact.Press;
@@ -52,7 +53,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores what the tracks show about this party's flights, and signs the {@link FollowingSteps} that
- * are due. Each step is tried once, and is listed until it is recorded. This class is thread-safe.
+ * are due. A step that fails is listed, and is signed again once the cause of its failure may have
+ * passed. This class is thread-safe.
  */
 public final class FlightFollower implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(FlightFollower.class);
@@ -69,21 +71,40 @@ public final class FlightFollower implements Closeable {
   /** A measured delay is stored again once it has changed by this much. */
   private static final long MATERIAL_CHANGE_US = 20_000_000;
 
-  /** What a step was chosen for. The step is over once any of this changes. */
+  /** How often a step is signed if each of its statements is queued, and then has no effect. */
+  private static final int SIGNINGS_MAX = 3;
+
+  /** The state of a flight for which a step was chosen. The step is over once that changes. */
   private record Basis(long version, long stateIndex, @Nullable Press press) {}
 
   /**
    * A step that is due, or is on its way to the record.
    *
+   * @param signings how often it has been signed
+   * @param statuses the statuses that all parties had when it was last signed
    * @param refusal why it has failed, or an empty sentence
    */
-  private record Attempt(Step step, Basis basis, long sinceUs, boolean isSigned, Sentence refusal) {
+  private record Attempt(
+      Step step, Basis basis, long sinceUs, int signings, List<?> statuses, Sentence refusal) {
+    boolean isSigned() {
+      return signings > 0;
+    }
+
+    Attempt refused(Sentence reason) {
+      return new Attempt(step, basis, sinceUs, signings, statuses, reason);
+    }
+
     boolean hasFailed(long nowUs) {
       return !refusal.isEmpty() || Math.abs(nowUs - sinceUs) > RECORDING_MAX_US;
     }
   }
 
-  /** The recorded steps of a flight, and the dangers that they have brought without a conflict. */
+  /**
+   * The recorded steps of a flight.
+   *
+   * @param warnings the keep-outs and arrangements that the steps affect. A new conflict is not
+   *     among them, because it has an item of its own
+   */
   private record Done(long atUs, List<Sentence> steps, List<Sentence> warnings) {
     Done followedBy(Done next) {
       return new Done(
@@ -125,7 +146,7 @@ public final class FlightFollower implements Closeable {
     this.amendments = amendments;
     lives = notices.lives();
     delays = flown.delays();
-    steps = new FollowingSteps(context, store, notices, delays, traffic);
+    steps = new FollowingSteps(context, store, notices, delays, amendments, traffic);
     loop = context.threads().newLoop("follow-flights", this::followAll);
   }
 
@@ -143,7 +164,10 @@ public final class FlightFollower implements Closeable {
     }
   }
 
-  /** Amends a flight after a press, and returns the outcome in words if it needed that. */
+  /**
+   * Amends a flight to the time that a press has given, and returns the outcome in words. The
+   * result is empty if the flight needs no amendment.
+   */
   Sentence declarePress(EntityId flight) {
     Sentence outcome = follow(flight, /* isOnlyPress= */ true);
     loop.wake();
@@ -194,7 +218,7 @@ public final class FlightFollower implements Closeable {
         closePress(flight, waiting);
       }
       if (step == null) {
-        attempts.computeIfPresent(id, (_, each) -> each.isSigned ? each : null);
+        attempts.computeIfPresent(id, (_, each) -> each.isSigned() ? each : null);
       }
       return step == null || (isOnlyPress && step.kind() != Kind.DECLARE_PRESS)
           ? Sentence.EMPTY
@@ -207,7 +231,10 @@ public final class FlightFollower implements Closeable {
     }
   }
 
-  /** A press that needs no amendment is closed once the activation that follows it is recorded. */
+  /**
+   * Notes that a press needs no amendment. This waits for the activation that follows the press,
+   * because a late activation may still have to be followed by one.
+   */
   private void closePress(Notice flight, List<NoticeBody> waiting) throws IOException {
     FlightLife life = lives.lifeOf(flight.entity());
     Press press = life.press();
@@ -238,7 +265,7 @@ public final class FlightFollower implements Closeable {
     if (!isOver && hasSamePress) {
       return;
     }
-    if (isOver && hasSamePress && attempt.isSigned && attempt.refusal.isEmpty()) {
+    if (isOver && hasSamePress && attempt.isSigned() && attempt.refusal.isEmpty()) {
       List<Sentence> warnings = flight == null ? List.of() : warningsAfter(flight, attempt);
       if (kind == Kind.DECLARE_PRESS) {
         lives.apply(id, new FlightFact.RealTimeDeclared());
@@ -300,6 +327,7 @@ public final class FlightFollower implements Closeable {
 
   private static boolean differ(Seen one, Seen other) {
     return !one.track().equals(other.track())
+        || one.leftBase() != other.leftBase()
         || one.version() != other.version()
         || one.leg() != other.leg()
         || Math.abs(one.realStartUs() - other.realStartUs())
@@ -307,45 +335,77 @@ public final class FlightFollower implements Closeable {
             >= MATERIAL_CHANGE_US;
   }
 
-  /** Signs a step, unless it has been signed before, or has to wait for something else. */
+  /** Signs a step, unless it has to wait, or has been signed before and would fail again. */
   private Sentence attempt(Notice flight, Step step, List<NoticeBody> waiting, Terms terms)
       throws IOException {
     EntityId id = flight.entity();
     Attempt earlier = attempts.get(id);
-    if (earlier != null && earlier.isSigned && earlier.step.kind() == step.kind()) {
+    boolean isRepeated =
+        earlier != null && earlier.isSigned() && earlier.step.kind() == step.kind();
+    if (earlier != null && isRepeated && !(waiting.isEmpty() && maySucceedNow(earlier))) {
       return Sentence.EMPTY;
     }
     var basis = new Basis(flight.version(), flight.stateIndex(), lives.lifeOf(id).press());
-    long sinceUs = earlier == null || earlier.isSigned ? nowUs() : earlier.sinceUs;
+    long sinceUs =
+        earlier == null || (earlier.isSigned() && !isRepeated) ? nowUs() : earlier.sinceUs;
     boolean amends = step.kind() == Kind.DECLARE_PRESS || step.kind() == Kind.AMEND;
+    FlightAirspace from =
+        Objects.requireNonNullElseGet(
+            step.narrowed(), () -> notices.ownAirspace(flight.versionRef()));
     Sentence obstacle =
-        amends ? amendments.obstacleTo(flight, step.timing(), step.stay(), terms) : Sentence.EMPTY;
+        amends
+            ? amendments.obstacleTo(flight, from, step.timing(), step.stay(), terms)
+            : Sentence.EMPTY;
     boolean mustWait =
         waiting.stream()
             .anyMatch(each ->
                 step.kind() != Kind.DECLARE_PRESS || !(each instanceof NoticeBody.ChangeState));
     if (mustWait || !obstacle.isEmpty()) {
       attempts.put(
-          id, new Attempt(step, basis, sinceUs, false, mustWait ? Sentence.EMPTY : obstacle));
+          id,
+          new Attempt(step, basis, sinceUs, 0, List.of(), mustWait ? Sentence.EMPTY : obstacle));
       return mustWait ? Sentence.EMPTY : Sentence.of("follow.refused", obstacle);
     }
-    if (step.kind() == Kind.AMEND) {
+    if (step.kind() == Kind.AMEND && !isRepeated) {
       lives.apply(id, new FlightFact.AmendedAutomatically());
     }
-    attempts.put(id, new Attempt(step, basis, sinceUs, true, Sentence.EMPTY));
+    int signings = earlier != null && isRepeated ? earlier.signings + 1 : 1;
+    var signed = new Attempt(step, basis, sinceUs, signings, statuses(), Sentence.EMPTY);
+    attempts.put(id, signed);
     Reply reply =
         switch (step.kind()) {
-          case DECLARE_PRESS, AMEND -> amendments.follow(flight, step.timing(), step.stay());
+          case DECLARE_PRESS, AMEND -> amendments.follow(flight, from, step.timing(), step.stay());
           case ACTIVATE ->
               notices.submit(
                   new NoticeBody.ChangeState(id, flight.version(), NoticeState.ACTIVATED));
           case END -> notices.submit(new NoticeBody.End(id, flight.version()));
         };
     if (!reply.done()) {
-      attempts.put(id, new Attempt(step, basis, sinceUs, true, reply.sentence()));
+      attempts.put(id, signed.refused(reply.sentence()));
       context.changes().increment();
     }
     return reply.done() ? describe(step) : Sentence.of("follow.refused", reply.sentence());
+  }
+
+  /**
+   * Returns whether a step that has failed is worth signing again. The host must have taken all
+   * waiting statements. The step may then succeed if it was withdrawn while the host was away, or
+   * if a party has changed its status, which may have lifted a suspension. Refused statements are
+   * recorded too, so the step is not repeated for any other reason.
+   */
+  private boolean maySucceedNow(Attempt attempt) {
+    return attempt.hasFailed(nowUs())
+        && context.outbox().waitingStatements().isEmpty()
+        && ((attempt.refusal.isEmpty() && attempt.signings < SIGNINGS_MAX)
+            || !attempt.statuses.equals(statuses()));
+  }
+
+  private List<?> statuses() {
+    long nowUs = nowUs();
+    return context.read(state ->
+        state.agreement().parties().stream()
+            .map(party -> List.copyOf(state.statuses().statusesInEffectNow(party, nowUs)))
+            .toList());
   }
 
   private static Sentence describe(Step step) {

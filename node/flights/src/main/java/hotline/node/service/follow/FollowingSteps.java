@@ -1,7 +1,6 @@
 package hotline.node.service.follow;
 
 import hotline.airspace.Position;
-import hotline.airspace.typed.TypedDistance;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
@@ -10,7 +9,6 @@ import hotline.flight.GridBlocks;
 import hotline.flight.Timing;
 import hotline.flight.life.FlightFact.Seen;
 import hotline.flight.life.FlightFact.TimeUnknown;
-import hotline.flight.life.FlightFact.TookOff;
 import hotline.flight.life.FlightLife;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -19,48 +17,37 @@ import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.declare.AsFlownAmendments;
 import hotline.node.service.flown.MeasuredDelays;
 import hotline.node.service.life.FlightLives;
 import hotline.node.service.notice.NoticeService;
-import hotline.positions.ReportedTracks;
-import hotline.safetynet.flight.MatchedFlights;
-import hotline.safetynet.flight.PositionFix;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.flight.Strips;
 import hotline.safetynet.picture.TrafficPicture;
-import hotline.traffic.report.Place;
-import hotline.traffic.track.Track;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the record lacks of what this node knows about an exact flight. It changes nothing,
- * and is thread-safe.
+ * Chooses the next statement that the node must sign for an exact flight, so that the record shows
+ * the flight as it is flown. The statement follows from an officer's report of the take-off, or
+ * from a trusted track. This class signs and stores nothing, and is thread-safe.
  */
 final class FollowingSteps {
-  /** How often the node amends one flight because of its track. */
+  /** The maximum number of amendments that the node makes to one flight without a press. */
   static final int AMENDMENTS_MAX = 12;
-
-  private static final long MINUTE_US = 60_000_000;
 
   /** How long every aircraft must be reported on the ground before its flight is ended. */
   private static final long ON_GROUND_US = 180_000_000;
 
-  /** How far from its declared place a landing may be. */
-  private static final long LANDING_DISTANCE_MAX_MM = 3 * TypedDistance.NAUTICAL_MILE_MM;
-
   /** How much earlier than its measured delay suggests an aircraft may land. */
   private static final long LANDING_EARLY_MAX_US = 300_000_000;
-
-  /** How far from its leader a member may be, and still share the leader's delay. */
-  private static final long FORMATION_MM = TypedDistance.NAUTICAL_MILE_MM;
 
   /** The kinds of statement that the node signs for a flight. */
   enum Kind {
@@ -76,18 +63,28 @@ final class FollowingSteps {
    *
    * @param timing the delays that the amended flight must cover
    * @param stay the number of the stay that is lengthened instead, or null
+   * @param narrowed the flight without the margin that the node has added, if the amendment gives
+   *     up that margin; otherwise null
    */
-  record Step(Kind kind, Timing timing, @Nullable Integer stay) {
+  record Step(Kind kind, Timing timing, @Nullable Integer stay, @Nullable FlightAirspace narrowed) {
+    Step(Kind kind, Timing timing, @Nullable Integer stay) {
+      this(kind, timing, stay, null);
+    }
+
     Step(Kind kind) {
       this(kind, Timing.DECLARED, null);
     }
   }
+
+  /** An aircraft whose track may change what is declared, and the delay that it has now. */
+  private record Followed(Strips.Followed aircraft, boolean isLeader, MeasuredDelays.Delay delay) {}
 
   private final ViewContext context;
   private final PrivateStore store;
   private final NoticeService notices;
   private final FlightLives lives;
   private final MeasuredDelays delays;
+  private final AsFlownAmendments amendments;
   private final Supplier<TrafficPicture> traffic;
 
   FollowingSteps(
@@ -95,16 +92,21 @@ final class FollowingSteps {
       PrivateStore store,
       NoticeService notices,
       MeasuredDelays delays,
+      AsFlownAmendments amendments,
       Supplier<TrafficPicture> traffic) {
     this.context = context;
     this.store = store;
     this.notices = notices;
     this.delays = delays;
+    this.amendments = amendments;
     this.traffic = traffic;
     lives = notices.lives();
   }
 
-  /** Returns the next step for a flight. A broad flight has none, and nor has one that deviates. */
+  /**
+   * Returns the next step for a flight. There is none for a broad flight, or for one that is
+   * reported off its plan.
+   */
   Optional<Step> next(Notice flight, Terms terms) throws IOException {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     if (airspace.isBroad() || airspace.declared().isEmpty() || flight.state().isDeviating()) {
@@ -127,19 +129,47 @@ final class FollowingSteps {
     if (departureUs == null) {
       return Optional.empty();
     }
+    OptionalLong takeOffUs = lives.takeOffAtStartOf(flight, route);
     Timing timing = Timing.DECLARED;
     if (life.press() instanceof TimeUnknown unknown) {
       timing =
           FlightDelay.ofUnknownTakeOff(
               route, unknown.madeUs() - departureUs, shiftSinceReportUs(flight, route));
-    } else if (lives.takeOffAtStartOf(flight, route).isPresent()) {
-      timing = Timing.exactly(lives.takeOffAtStartOf(flight, route).getAsLong() - departureUs);
+    } else if (takeOffUs.isPresent()) {
+      timing = Timing.exactly(takeOffUs.getAsLong() - departureUs);
+      FlightAirspace narrowed = amendments.withoutAddedMargin(flight);
+      // A take-off "as planned" gives the middle of a widened flight, which nobody has observed.
+      boolean isAsPlanned = takeOffUs.getAsLong() == lives.plannedUs(flight, airspace);
+      if (!narrowed.equals(airspace)
+          && !isAsPlanned
+          && isOnlyDelay(flight, life, narrowed, timing, terms)) {
+        Timing shift = FlightDelay.amendmentFor(narrowed.flown(), timing, terms.separation());
+        return Optional.of(new Step(Kind.DECLARE_PRESS, shift, null, narrowed));
+      }
     }
     timing = FlightDelay.amendmentFor(route, timing, terms.separation());
     // The same times are declared again if the other parties take the flight to be late.
     return timing.isAsDeclared() && lives.activations().timingOf(flight, terms).latestUs() <= 0
         ? Optional.empty()
         : Optional.of(new Step(Kind.DECLARE_PRESS, timing, null));
+  }
+
+  /**
+   * Returns whether the delay of a reported take-off is the only one that a flight must cover. That
+   * is not certain for a formation, or for an aircraft whose track has shown another delay.
+   */
+  private boolean isOnlyDelay(
+      Notice flight, FlightLife life, FlightAirspace narrowed, Timing reported, Terms terms) {
+    MeasuredDelays.Delay delay = delays.current().byFlight().get(flight.entity());
+    boolean agreesWithTrack =
+        (delay != null && delay.isSeen())
+            ? FlightDelay.amendmentFor(
+                    narrowed.flown(),
+                    Timing.exactly(delay.us() - reported.latestUs()),
+                    terms.separation())
+                .isAsDeclared()
+            : life.seen() == null;
+    return agreesWithTrack && store.aircraftIdentifiers().membersOf(flight.entity()).isEmpty();
   }
 
   /**
@@ -151,7 +181,7 @@ final class FollowingSteps {
       Notice flight, FlightLife life, FlightAirspace airspace, Terms terms) {
     FlownRoute route = airspace.flown();
     OptionalLong atUs = lives.takeOffAtStartOf(flight, route);
-    if (!(life.press() instanceof TookOff takeOff && takeOff.isCertain())
+    if (!life.hasCertainTakeOff()
         || life.seen() != null
         || life.automaticAmendments() >= AMENDMENTS_MAX
         || atUs.isEmpty()) {
@@ -184,108 +214,83 @@ final class FollowingSteps {
 
   private Optional<Step> afterTrack(
       Notice flight, FlightLife life, FlightAirspace airspace, Terms terms) {
-    MeasuredDelays.Delay delay = delays.current().byFlight().get(flight.entity());
-    Seen seen = delay != null && delay.sighting() != null ? delay.sighting() : life.seen();
-    Strips.Followed leader = seen == null ? null : soleAircraftOf(flight, seen).orElse(null);
-    if (seen == null || leader == null || !life.mayFollow(seen)) {
-      return Optional.empty();
-    }
-    Track track = Objects.requireNonNull(leader.track());
-    // Anybody can broadcast a call sign, so such a track may only add to what is declared.
-    boolean isConfirmed =
-        (life.press() instanceof TookOff takeOff && takeOff.isCertain()) || track.isMeasured();
+    var aircraft = new FollowedAircraft(flight.entity(), traffic.get().flights());
     long nowUs = Micros.fromInstant(context.clock().instant());
     if (life.tracking() == FlightLife.Tracking.LANDED) {
-      return Optional.of(new Step(Kind.END))
-          .filter(_ -> isConfirmed || nowUs >= GridBlocks.spanOf(airspace.declared()).endUs())
-          .filter(_ -> onGroundAtEndUs(flight, seen).orElse(0) >= ON_GROUND_US);
+      Seen seen = Objects.requireNonNull(life.seen());
+      boolean isOver = nowUs >= GridBlocks.spanOf(airspace.declared()).endUs();
+      return aircraft
+          .findTrusted(seen.strip())
+          .filter(each -> life.mayFollow(seen) && (isOver || isConfirmed(life, each)))
+          .filter(_ -> onGroundAtEndUs(flight, seen).orElse(0) >= ON_GROUND_US)
+          .map(_ -> new Step(Kind.END));
     }
-    if (delay == null
-        || !delay.isFresh(nowUs)
-        || !delay.flight().equals(flight)
-        || leader.strip().state() != Strip.State.AIRBORNE) {
-      return Optional.empty();
-    }
-    if (flight.state() == NoticeState.ACCEPTED) {
+    List<Followed> onRoute = findOnRoute(flight, life, aircraft, nowUs);
+    if (!onRoute.isEmpty() && flight.state() == NoticeState.ACCEPTED) {
       return Optional.of(new Step(Kind.ACTIVATE));
     }
-    // The flight has been activated for this aircraft, so it is amended however late that is.
-    long lateUs =
-        delay.us() > FlightDelay.DELAY_MAX_US
-            ? MINUTE_US * Math.round((double) delay.us() / MINUTE_US)
-            : FlightDelay.roundedUs(delay.route(), delay.us(), terms.separation());
     // An instruction for a fixed time would no longer match a flight that has been shifted.
-    if (lateUs == 0
-        || life.automaticAmendments() >= AMENDMENTS_MAX
+    if (life.automaticAmendments() >= AMENDMENTS_MAX
         || store.flightChanges().of(flight.entity()).hasInstructionAfter(nowUs)) {
+      return Optional.empty();
+    }
+    return onRoute.stream()
+        .flatMap(each -> amendmentFor(each, life, aircraft, terms).stream())
+        .findFirst();
+  }
+
+  /** Returns the aircraft that are on the route now and may be followed, with the leader first. */
+  private List<Followed> findOnRoute(
+      Notice flight, FlightLife life, FollowedAircraft aircraft, long nowUs) {
+    List<Followed> found = new ArrayList<>();
+    for (MeasuredDelays.Delay delay : delays.current().byTrack().values()) {
+      Seen seen = Objects.requireNonNull(delay.sighting());
+      if (delay.flight().equals(flight) && delay.isFresh(nowUs) && life.mayFollow(seen)) {
+        aircraft
+            .findTrusted(seen.strip())
+            .filter(each -> each.strip().state() == Strip.State.AIRBORNE)
+            .ifPresent(
+                each -> found.add(new Followed(each, aircraft.isLeader(seen.strip()), delay)));
+      }
+    }
+    found.sort(
+        Comparator.comparing((Followed each) -> !each.isLeader)
+            .thenComparingLong(each -> each.aircraft.strip().number()));
+    return found;
+  }
+
+  /**
+   * Returns the amendment that the delay of one aircraft calls for. It gives up the declared times
+   * only if that aircraft is a confirmed leader with all its members beside it.
+   */
+  private static Optional<Step> amendmentFor(
+      Followed followed, FlightLife life, FollowedAircraft all, Terms terms) {
+    MeasuredDelays.Delay delay = followed.delay;
+    long lateUs = FlightDelay.roundedUs(delay.route(), delay.us(), terms.separation());
+    if (lateUs == 0) {
       return Optional.empty();
     }
     Integer stay = delay.overstayedStay();
     long shiftUs = stay == null ? lateUs : FlightDelay.longerStayUs(lateUs);
-    return isConfirmed && (stay != null || isTogether(flight, track))
+    return followed.isLeader
+            && isConfirmed(life, followed.aircraft)
+            && all.areAllBeside(followed.aircraft)
         ? Optional.of(new Step(Kind.AMEND, Timing.exactly(shiftUs), stay))
         : FlightDelay.keepingDeclaredTimes(delay.route(), shiftUs, terms.separation())
             .map(timing -> new Step(Kind.AMEND, timing, null));
   }
 
-  /** Returns whether every aircraft of a flight that has a position is beside the leader. */
-  private boolean isTogether(Notice flight, Track leader) {
-    Position lead = positionOf(Objects.requireNonNull(leader.place()));
-    return claimsOf(flight, traffic.get().flights().strips()).stream()
-        .flatMap(each -> Stream.ofNullable(each.aircraft().track()))
-        .flatMap(each -> Stream.ofNullable(each.place()))
-        .allMatch(each -> positionOf(each).distanceMm(lead) <= FORMATION_MM);
-  }
-
-  private static Position positionOf(Place place) {
-    return new Position(place.latNanodegrees(), place.lngNanodegrees());
-  }
-
-  private static List<Strips.Claim> claimsOf(Notice flight, Strips strips) {
-    String id = flight.entity().hex();
-    return strips.claims().entrySet().stream()
-        .filter(each -> id.equals(each.getKey().flight()))
-        .map(Map.Entry::getValue)
-        .toList();
-  }
-
   /**
-   * Returns a flight's leader if it has a live and trusted track, unless anything else could be it.
+   * Returns whether more than an aircraft's own broadcasts support its track. Anybody can broadcast
+   * a call sign, so any other track may only add to what is declared.
    */
-  private Optional<Strips.Followed> soleAircraftOf(Notice flight, Seen seen) {
-    MatchedFlights matched = traffic.get().flights();
-    String id = flight.entity().hex();
-    return matched.strips().claims().entrySet().stream()
-        .filter(each -> id.equals(each.getKey().flight()) && each.getKey().name() == null)
-        .map(Map.Entry::getValue)
-        .filter(
-            claim -> claim.candidates() <= 1 && claim.aircraft().strip().number() == seen.strip())
-        .map(Strips.Claim::aircraft)
-        .filter(FollowingSteps::isTrusted)
-        .filter(each ->
-            matched.statuses().stream()
-                .noneMatch(other ->
-                    !other.notice().entity().equals(flight.entity())
-                        && other.notice().state() != NoticeState.ACCEPTED
-                        && other.track() != null
-                        && other.track().id().equals(Objects.requireNonNull(each.track()).id())))
-        .findAny();
-  }
-
-  private static boolean isTrusted(Strips.Followed aircraft) {
-    Track track = aircraft.track();
-    return track != null
-        && track.state() == Track.State.LIVE
-        && track.place() != null
-        && !track.isDoubtful()
-        && !ReportedTracks.isReported(track.id())
-        && !aircraft.strip().isUnconfirmed()
-        && !aircraft.strip().isReleased();
+  private static boolean isConfirmed(FlightLife life, Strips.Followed trusted) {
+    return life.hasCertainTakeOff() || FollowedAircraft.trackOf(trusted).isMeasured();
   }
 
   /**
    * Returns for how long all aircraft of a flight have been reported on the ground at its landing
-   * place. The result is empty unless all are there, and the leader has flown the last leg.
+   * place. The result is empty unless all are there, and the measured one has flown the last leg.
    */
   OptionalLong onGroundAtEndUs(Notice flight, Seen seen) {
     FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
@@ -295,30 +300,11 @@ final class FollowingSteps {
     if (landing == null || measured.volumes().isEmpty() || seen.leg() < route.lastLegInAir()) {
       return OptionalLong.empty();
     }
-    Strips strips = traffic.get().flights().strips();
-    List<Strips.Claim> aircraft = claimsOf(flight, strips);
     long dueUs = measured.arrivalUs() + seen.realStartUs() - measured.startUs();
-    boolean areAllThere =
-        aircraft.size() > store.aircraftIdentifiers().membersOf(flight.entity()).size()
-            && aircraft.stream()
-                .allMatch(each ->
-                    each.candidates() <= 1
-                        && isOnGroundAt(each.aircraft(), landing)
-                        && each.aircraft().strip().sinceUs() + strips.clockOffsetUs()
-                            >= dueUs - LANDING_EARLY_MAX_US);
-    return aircraft.stream()
-        .filter(_ -> areAllThere)
-        .map(Strips.Claim::aircraft)
-        .mapToLong(each -> Objects.requireNonNull(each.track()).placeUs() - each.strip().sinceUs())
-        .min();
-  }
-
-  private static boolean isOnGroundAt(Strips.Followed aircraft, Position place) {
-    PositionFix ground = aircraft.strip().ground();
-    return isTrusted(aircraft)
-        && aircraft.strip().state() == Strip.State.LANDED
-        && Objects.requireNonNull(aircraft.track()).onGround()
-        && ground != null
-        && ground.position().distanceMm(place) <= LANDING_DISTANCE_MAX_MM;
+    return new FollowedAircraft(flight.entity(), traffic.get().flights())
+        .timeOnGroundUs(
+            landing,
+            1 + store.aircraftIdentifiers().membersOf(flight.entity()).size(),
+            dueUs - LANDING_EARLY_MAX_US);
   }
 }

@@ -213,7 +213,7 @@ public final class TakeOffList implements TakeOffApi {
     return notice.party().equals(context.party()) && notice.mode() == context.config().mode();
   }
 
-  /** Excludes most flights without reading their volumes. */
+  /** Returns false for most flights that have no entry, without reading their volumes. */
   private boolean mayBeListed(Notice flight, long nowUs) {
     return answers.containsKey(flight.versionRef())
         || store.flightChanges().of(flight.entity()).version() > flight.version()

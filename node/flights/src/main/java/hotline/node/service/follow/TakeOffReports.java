@@ -86,8 +86,9 @@ public final class TakeOffReports {
   }
 
   /**
-   * Accepts an activation that the node has anticipated, whichever version it names. If it comes
-   * long after the track has left, either may be right about the time.
+   * Accepts the activation of a flight that the node has already activated, whichever version the
+   * request names. If it comes long after the track has left, the time of the take-off is unknown,
+   * because either the track or the request may be right.
    */
   private Reply confirm(Notice flight, NoticeRequest.ChangeState request) {
     FlightFact.Seen seen = Objects.requireNonNull(lives.lifeOf(flight.entity()).seen());
@@ -136,7 +137,10 @@ public final class TakeOffReports {
     return reply;
   }
 
-  /** The report matters more, and the other parties protect a late flight that is not amended. */
+  /**
+   * Stores a press, and only logs a failure. The report must still be sent, and the other parties
+   * protect a late flight even if it is not amended.
+   */
   private void store(Notice flight, Press press) {
     try {
       lives.apply(flight.entity(), press);

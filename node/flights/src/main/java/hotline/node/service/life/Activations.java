@@ -35,7 +35,10 @@ public final class Activations {
   /** How long after the start of its first volume a flight usually takes off. */
   private static final long DEPARTURE_MARGIN_US = 60_000_000;
 
-  /** A flight that is reported as flying this soon after its declaration has its real times. */
+  /**
+   * A flight that is reported as flying within this time of its declaration is taken to have been
+   * declared with its real times.
+   */
   private static final long DECLARED_IN_AIR_US = 60_000_000;
 
   /**
@@ -122,8 +125,8 @@ public final class Activations {
   }
 
   /**
-   * Returns whether a flight has been amended to a later start since a report, as one in the air
-   * is.
+   * Returns whether a flight has been amended to a later start since a report. Its owner does that
+   * when it learns the real time, so the early report no longer says anything about the flight.
    */
   private boolean isDelayedSince(FlightEvent report, Notice flight) throws IOException {
     Boolean known = isDelayedByVersion.get(flight.versionRef());

@@ -43,7 +43,10 @@ import java.util.stream.Stream;
  * Applies and stores each {@link FlightFact}, and gives the phase of a flight. It is thread-safe.
  */
 public final class FlightLives {
-  /** A route that begins farther than this from the place of the take-off begins in the air. */
+  /**
+   * How far from the place of the take-off an amended route may begin. A route that begins farther
+   * away begins in the air, so the time of the take-off says nothing about its delay.
+   */
   private static final long SAME_ORIGIN_MAX_MM = 10 * 1_852_000L;
 
   /** What one update of the strips says about the aircraft of each flight. */
@@ -133,7 +136,10 @@ public final class FlightLives {
     };
   }
 
-  /** Most flights have neither a press nor a report, and their volumes need not be read. */
+  /**
+   * Collects the evidence about a flight. Its volumes are read only if it has a press or a report,
+   * which most flights do not.
+   */
   private FlightEvidence evidenceOf(Notice flight, FlightLife life, Report report)
       throws IOException {
     FlightAirspace airspace =
@@ -235,8 +241,9 @@ public final class FlightLives {
   }
 
   /**
-   * Returns the take-off that the first report implies, which the node has made by itself, or
-   * another node of this party. A flight that was declared after its start has none.
+   * Returns the take-off that the first report in the record implies. Such a report has no stored
+   * press if it was signed automatically, or by another node of this party. The result is empty for
+   * a flight that was declared after its start.
    */
   private Optional<TookOff> fromRecord(Notice flight) throws IOException {
     Activations.Reports reports = activations.reportsOf(flight);
