@@ -84,6 +84,53 @@ class EncounterCardTest extends EncounterFixture {
         .noneMatch(other -> AfterThePass.areMovingApart(with(detail, Map.of("second", other))));
   }
 
+  /** Puts the other aircraft on a reciprocal track, at a distance ahead of ours and 6 NM aside. */
+  private void flyPast(double aheadNm) {
+    Map<String, Object> ours = Map.of("latNanodegrees", 0L, "lngNanodegrees", 0L);
+    Map<String, Object> other =
+        Map.of("latNanodegrees", 100_000_000L, "lngNanodegrees", (long) (aheadNm / 60 * 1e9));
+    line.tracks =
+        List.of(
+            with(with(OURS, ours), Map.of("trackDegrees", 90, "speedKnots", 300)),
+            with(with(OTHER, other), Map.of("trackDegrees", 270, "speedKnots", 300)));
+  }
+
+  @Test
+  void clearOfTrafficWaitsForThePassHoweverEarlyTheAlertEnded() {
+    Alert ended = SampleTraffic.alert(7, "PAST", "ACCEPTED");
+    line.alerts.add(ended);
+    flyPast(18.5);
+    assertThat(list()).doesNotContain(CLEAR);
+
+    line.alerts.set(0, with(ended, Map.of("last", ended.last().minusSeconds(120))));
+    flyPast(1);
+    assertThat(list()).doesNotContain(CLEAR);
+    flyPast(-2);
+    assertThat(list()).contains("SWR12AB, " + CLEAR);
+    flyPast(-16);
+    assertThat(list()).as("96 s after the pass").doesNotContain(CLEAR);
+  }
+
+  @Test
+  void clearOfTrafficWaitsForTheTrafficOfAnEarlierAlertToo() {
+    Alert ended = SampleTraffic.alert(7, "PAST", "ACCEPTED");
+    Alert earlier = with(ended, Map.of("number", 8L, "last", ended.last().minusSeconds(120)));
+    line.alerts.addAll(List.of(ended, between(earlier, "X1", OURS.id(), "")));
+    Map<String, Object> ahead = Map.of("id", "X1", "lngNanodegrees", 9_000_000_000L);
+    line.tracks = List.of(OURS, OTHER, with(OTHER, ahead));
+    assertThat(list()).doesNotContain(CLEAR);
+    line.tracks = List.of(OURS, OTHER, with(OTHER, Map.of("id", "X1")));
+    assertThat(list()).contains(CLEAR);
+  }
+
+  @Test
+  void clearOfTrafficIsNotOfferedWithoutAdvice() {
+    Alert ended = SampleTraffic.alert(7, "PAST", "ACCEPTED");
+    line.alerts.add(ended);
+    line.alertDetails.put(7L, with(SampleTraffic.alertDetail(ended), Map.of("adviceOff", true)));
+    assertThat(list()).doesNotContain(CLEAR);
+  }
+
   @Test
   void clearOfTrafficNeedsEveryAlertEndedByTrustedReportsAndNoAdvisory() {
     Alert ended = SampleTraffic.alert(7, "PAST", "ACCEPTED");

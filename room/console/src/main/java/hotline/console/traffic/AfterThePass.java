@@ -1,5 +1,6 @@
 package hotline.console.traffic;
 
+import java.util.Optional;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews.Coordinated;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a manoeuvre is no longer offered, and when a pilot may be told "clear of traffic".
- * Both require recent, trusted reports of both aircraft.
+ * Both require recent, trusted reports which show that the two aircraft are moving apart.
  */
 public final class AfterThePass {
   /** An escort that merely drifts in and out stays below this rate, and keeps its advice. */
@@ -32,6 +33,61 @@ public final class AfterThePass {
 
   private static final Duration CLEAR_SHOWN = Duration.ofSeconds(90);
   private static final int CLEAR_CALLS_MAX = 6;
+
+  /**
+   * How long after the end of an alert its aircraft may still be on their way to pass each other.
+   * An avoiding action ends the alert long before that.
+   */
+  private static final Duration PASS_AWAITED = Duration.ofMinutes(5);
+
+  /** The position and the velocity of one aircraft as another sees them. */
+  private record RelativeMotion(double eastNm, double northNm, double eastKnots, double northKnots) {
+    /** Returns the motion, or empty unless both tracks are trusted and have a velocity. */
+    static Optional<RelativeMotion> of(@Nullable Track from, @Nullable Track to) {
+      if (from == null || to == null || !isTrusted(from) || !isTrusted(to)) {
+        return Optional.empty();
+      }
+      if (from.latNanodegrees() == null
+          || from.lngNanodegrees() == null
+          || from.speedKnots() == null
+          || from.trackDegrees() == null
+          || to.latNanodegrees() == null
+          || to.lngNanodegrees() == null
+          || to.speedKnots() == null
+          || to.trackDegrees() == null) {
+        return Optional.empty();
+      }
+      double fromTrack = Math.toRadians(from.trackDegrees());
+      double toTrack = Math.toRadians(to.trackDegrees());
+      return Optional.of(
+          new RelativeMotion(
+              60
+                  * Math.IEEEremainder((to.lngNanodegrees() - from.lngNanodegrees()) / 1e9, 360)
+                  * Math.cos(Math.toRadians(from.latNanodegrees() / 1e9)),
+              60 * (to.latNanodegrees() - from.latNanodegrees()) / 1e9,
+              to.speedKnots() * Math.sin(toTrack) - from.speedKnots() * Math.sin(fromTrack),
+              to.speedKnots() * Math.cos(toTrack) - from.speedKnots() * Math.cos(fromTrack)));
+    }
+
+    private double openingKnots() {
+      return (eastNm * eastKnots + northNm * northKnots) / Math.hypot(eastNm, northNm);
+    }
+
+    boolean isOpening() {
+      return openingKnots() >= OPENING_MIN_KNOTS;
+    }
+
+    boolean isClosing() {
+      return openingKnots() <= -OPENING_MIN_KNOTS;
+    }
+
+    /** Returns the time since the closest approach, if both have held their present velocities. */
+    double secondsSincePass() {
+      return 3_600
+          * (eastNm * eastKnots + northNm * northKnots)
+          / (eastKnots * eastKnots + northKnots * northKnots);
+    }
+  }
 
   private AfterThePass() {}
 
@@ -57,39 +113,20 @@ public final class AfterThePass {
         && alert.state() != AlertState.PAST
         && alert.closestApproach() == null
         && PredictedPass.of(alert).isEmpty()
-        && page.sharedTraffic().stream()
-            .flatMap(shared -> shared.tracks().stream())
-            .filter(each -> each.entity().equals(alert.entity()))
-            .anyMatch(
-                each -> areMovingApart(TrafficText.tracksById(page).get(seen.id()), each.track()));
+        && motionsOf(page, alert, TrafficText.tracksById(page).get(seen.id()))
+            .anyMatch(RelativeMotion::isOpening);
   }
 
   private static boolean areMovingApart(@Nullable Track first, @Nullable Track second) {
-    return first != null
-        && second != null
-        && isTrusted(first)
-        && isTrusted(second)
-        && knotsTowards(first, second) + knotsTowards(second, first) <= -OPENING_MIN_KNOTS;
+    return RelativeMotion.of(first, second).filter(RelativeMotion::isOpening).isPresent();
   }
 
-  /**
-   * Returns the part of an aircraft's speed that is directed at another, or NaN if it is unknown.
-   */
-  private static double knotsTowards(Track from, Track to) {
-    if (from.latNanodegrees() == null
-        || from.lngNanodegrees() == null
-        || to.latNanodegrees() == null
-        || to.lngNanodegrees() == null
-        || from.speedKnots() == null
-        || from.trackDegrees() == null) {
-      return Double.NaN;
-    }
-    double north = (double) (to.latNanodegrees() - from.latNanodegrees());
-    double east =
-        Math.IEEEremainder((double) (to.lngNanodegrees() - from.lngNanodegrees()), 360e9)
-            * Math.cos(Math.toRadians(from.latNanodegrees() / 1e9));
-    return from.speedKnots()
-        * Math.cos(Math.atan2(east, north) - Math.toRadians(from.trackDegrees()));
+  private static Stream<RelativeMotion> motionsOf(
+      PageContext page, ReportedAlert alert, @Nullable Track seen) {
+    return page.sharedTraffic().stream()
+        .flatMap(shared -> shared.tracks().stream())
+        .filter(each -> each.entity().equals(alert.entity()))
+        .flatMap(each -> RelativeMotion.of(seen, each.track()).stream());
   }
 
   /** Returns whether withdrawn advice still matters. That it would not have sufficed does not. */
@@ -100,9 +137,8 @@ public final class AfterThePass {
             .contains(reason.key());
   }
 
-  private static boolean isTrusted(@Nullable Track track) {
-    return track != null
-        && track.state() == TrackState.LIVE
+  private static boolean isTrusted(Track track) {
+    return track.state() == TrackState.LIVE
         && !track.tooOldToPredict()
         && track.doubt() == null
         && track.delayMs() == null;
@@ -110,7 +146,7 @@ public final class AfterThePass {
 
   /**
    * Returns the alerts that sounded and have just been seen to end, the latest first. The map shows
-   * their outcome for as long as the list says "clear of traffic".
+   * their outcome.
    */
   public static List<Alert> justEnded(PageContext page) {
     Instant now = page.api().traffic().trafficSummary().at();
@@ -118,7 +154,7 @@ public final class AfterThePass {
       return List.of();
     }
     return page.api().alerts().alerts(true).stream()
-        .filter(each -> hasEnded(each) && each.last().isAfter(now.minus(CLEAR_SHOWN)))
+        .filter(each -> hasEnded(each) && isRecent(each, now))
         .filter(each -> !TrafficText.isSilent(each))
         .sorted(Comparator.comparing(Alert::last).reversed())
         .limit(CLEAR_CALLS_MAX)
@@ -126,30 +162,39 @@ public final class AfterThePass {
   }
 
   /**
-   * Returns the names of this party's aircraft whose last alert has just been seen to end. A
-   * formation manoeuvres together, so none of its members is clear before the others.
+   * Returns the names of this party's aircraft whose alerts have all been seen to end, and that
+   * have just passed their traffic. A formation manoeuvres together, so none of its members is
+   * clear before the others. The call ends an avoiding action, so there is none without advice.
    */
   public static List<String> clearAircraft(PageContext page) {
     var sky = page.api().traffic().trafficSummary();
-    if (sky.at() == null || !sky.whole() || page.isReplay()) {
+    Instant now = sky.at();
+    if (now == null || !sky.whole() || page.isReplay()) {
       return List.of();
     }
-    Instant since = sky.at().minus(CLEAR_SHOWN);
+    Instant since = now.minus(PASS_AWAITED);
     List<Alert> alerts =
         page.api().alerts().alerts(true).stream()
             .filter(each -> !hasEnded(each) || each.last().isAfter(since))
             .toList();
-    List<Aircraft> candidates =
+    List<Alert> ended =
         alerts.stream()
             .filter(each -> hasEnded(each) && !TrafficText.isSilent(each))
-            .flatMap(AfterThePass::aircraftOf)
-            .filter(Aircraft::own)
+            .filter(each -> aircraftOf(each).anyMatch(Aircraft::own))
             .toList();
-    if (candidates.isEmpty()) {
+    if (ended.isEmpty()
+        || page.api().alerts().alert(ended.getFirst().number()).stream()
+            .anyMatch(Detail::adviceOff)) {
       return List.of();
     }
 
     Map<String, Track> tracks = TrafficText.tracksById(page);
+    List<Aircraft> candidates =
+        ended.stream()
+            .filter(each -> hasJustPassed(each, tracks, now))
+            .flatMap(AfterThePass::aircraftOf)
+            .filter(Aircraft::own)
+            .toList();
     Set<String> excluded = new HashSet<>();
     Set<String> excludedFormations = new HashSet<>();
     Consumer<Aircraft> exclude =
@@ -159,14 +204,18 @@ public final class AfterThePass {
         };
     tracks.values().stream().filter(Track::onGround).forEach(each -> excluded.add(each.id()));
     alerts.stream()
-        .filter(alert ->
-            !hasEnded(alert)
-                || !aircraftOf(alert).allMatch(each -> isTrusted(tracks.get(each.id()))))
+        .filter(each -> !isBehind(each, tracks, now))
         .flatMap(AfterThePass::aircraftOf)
         .forEach(exclude);
     page.sharedTraffic().stream()
         .flatMap(shared -> shared.alerts().stream())
-        .filter(each -> each.state() != AlertState.PAST || each.contactLost() != null)
+        .filter(each ->
+            each.state() != AlertState.PAST
+                || each.contactLost() != null
+                || (each.aircraft() != null
+                    && each.raised().isAfter(since)
+                    && motionsOf(page, each, tracks.get(each.aircraft().id()))
+                        .anyMatch(RelativeMotion::isClosing)))
         .flatMap(each -> Stream.ofNullable(each.aircraft()))
         .forEach(exclude);
     List<String> followingAdvisories =
@@ -186,6 +235,32 @@ public final class AfterThePass {
         .distinct()
         .limit(CLEAR_CALLS_MAX)
         .toList();
+  }
+
+  private static boolean hasJustPassed(Alert alert, Map<String, Track> tracks, Instant now) {
+    return motionOf(alert, tracks)
+        .filter(RelativeMotion::isOpening)
+        .filter(each -> isRecent(alert, now) || each.secondsSincePass() <= CLEAR_SHOWN.toSeconds())
+        .isPresent();
+  }
+
+  /**
+   * Returns whether an alert no longer withholds "clear of traffic". After a silent alert, such as
+   * that of an escort, it is enough that the aircraft are not closing.
+   */
+  private static boolean isBehind(Alert alert, Map<String, Track> tracks, Instant now) {
+    return hasEnded(alert)
+        && motionOf(alert, tracks)
+            .map(each -> TrafficText.isSilent(alert) ? !each.isClosing() : each.isOpening())
+            .orElse(!isRecent(alert, now));
+  }
+
+  private static Optional<RelativeMotion> motionOf(Alert alert, Map<String, Track> tracks) {
+    return RelativeMotion.of(tracks.get(alert.first().id()), tracks.get(alert.second().id()));
+  }
+
+  private static boolean isRecent(Alert alert, Instant now) {
+    return alert.last().isAfter(now.minus(CLEAR_SHOWN));
   }
 
   private static boolean hasEnded(Alert alert) {
