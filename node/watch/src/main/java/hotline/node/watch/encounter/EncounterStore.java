@@ -291,7 +291,8 @@ public final class EncounterStore {
     EncounterTimes acknowledgement = times(selection, "acknowledged_s");
     return select(
             selection,
-            "SELECT COUNT(*), SUM(alarms), SUM(kind = 'ALERT'), SUM(nuisance),"
+            "SELECT COUNT(*), SUM(alarms), SUM(kind = 'ALERT' AND alarms > 0),"
+                + " SUM(nuisance AND alarms > 0),"
                 + " SUM(alarms > 0 AND acknowledged_s IS NULL), SUM(kind = 'BACKSTOP')"
                 + SELECTED,
             row ->

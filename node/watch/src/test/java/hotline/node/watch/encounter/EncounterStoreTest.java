@@ -70,6 +70,10 @@ class EncounterStoreTest {
 
   private void saveAlert(long number, long second, long closestMm, DangerEvent... later)
       throws IOException {
+    store.save(alert(number, second, closestMm, 2, later), START.plusSeconds(second));
+  }
+
+  private Danger alert(long number, long second, long closestMm, int sounds, DangerEvent... later) {
     var pair =
         new Situation(
             number,
@@ -89,18 +93,16 @@ class EncounterStoreTest {
     var facts = new DangerFacts(pair, null, null, aircraft, true, false, null);
     var events =
         Stream.concat(Stream.of(event(DangerEvent.Type.RAISED, second)), Stream.of(later)).toList();
-    store.save(
-        new Danger(
-            DangerKind.ALERT,
-            "",
-            number,
-            2,
-            null,
-            facts,
-            new Place(-47_000_000_000L, 8_000_000_000L),
-            events,
-            null),
-        START.plusSeconds(second));
+    return new Danger(
+        DangerKind.ALERT,
+        "",
+        number,
+        2,
+        null,
+        facts,
+        new Place(-47_000_000_000L, 8_000_000_000L),
+        events,
+        new Danger.Sounds(sounds, us(second)));
   }
 
   private void saveCrossing(long second, String name) throws IOException {
@@ -154,6 +156,20 @@ class EncounterStoreTest {
     assertThat(log.periods())
         .extracting(period -> period.watchedS())
         .containsExactly(3_600L, 0L, 1_800L);
+  }
+
+  @Test
+  void shareOfNuisancesCountsOnlyTheAlertsThatSounded() throws IOException {
+    DangerEvent mark = event(DangerEvent.Type.NUISANCE, 5);
+    store.save(alert(1, 0, 1, 1, mark), START);
+    store.save(alert(2, 0, 1, 0, mark), START);
+    store.save(alert(3, 0, 1, 0), START);
+
+    EncounterTotals totals = service.encounterLog("", "", "", false, "", 0, 9).totals();
+
+    assertThat(List.of(totals.encounters(), totals.alerts(), totals.nuisances()))
+        .containsExactly(3L, 1L, 1L);
+    assertThat(totals.formatNuisanceShare()).isEqualTo("100 %");
   }
 
   @Test

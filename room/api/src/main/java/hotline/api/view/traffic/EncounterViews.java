@@ -143,7 +143,9 @@ public final class EncounterViews {
    * The figures by which a trial is judged.
    *
    * @param watchedS for how long a feed was working, in the time of the traffic
-   * @param alerts the number of encounters that can be marked as a nuisance
+   * @param alerts the number of alerts that sounded. A silent one disturbs nobody, and would only
+   *     lower the share of nuisances.
+   * @param nuisances the number of those alerts that are marked as a nuisance
    * @param unacknowledged the number of encounters that sounded and were never acknowledged
    * @param missed the number of the backstop's findings
    */
