@@ -81,7 +81,7 @@ final class ConflictItems {
     if (arrangement == null || !conflict.arranged()) {
       return Optional.empty();
     }
-    Optional<FlightViews.Notice> flight = ownFlight(context, conflict);
+    Optional<FlightViews.NoticeHeading> flight = ownFlight(context, conflict);
     String name = nameOf(flight, conflict);
     boolean canWait =
         !arrangement.pilotOverdue()
@@ -190,14 +190,13 @@ final class ConflictItems {
         "todo.conflict", new TitleNames.Identifier(nameOf(ownFlight(context, conflict), conflict)));
   }
 
-  private static Optional<FlightViews.Notice> ownFlight(RuleContext context, Conflict conflict) {
-    return IfRecordOpen.queryOrEmpty(() -> context.api().notices().notice(conflict.ownEntity()));
+  private static Optional<FlightViews.NoticeHeading> ownFlight(RuleContext context, Conflict conflict) {
+    return IfRecordOpen.queryOrEmpty(() -> context.api().notices().noticeHeading(conflict.ownEntity()));
   }
 
-  private static String nameOf(Optional<FlightViews.Notice> flight, Conflict conflict) {
+  private static String nameOf(Optional<FlightViews.NoticeHeading> flight, Conflict conflict) {
     return flight
-        .map(FlightViews.Notice::label)
-        .filter(label -> !label.isBlank())
+        .map(FlightViews.NoticeHeading::name)
         .orElse(conflict.ownReference());
   }
 

@@ -225,6 +225,14 @@ public class FakeLine extends FakeDisputeFeatures {
   }
 
   @Override
+  public Optional<FlightViews.NoticeHeading> noticeHeading(String entity) {
+    return notice(entity)
+        .map(each ->
+            new FlightViews.NoticeHeading(
+                each.label() == null ? each.reference() : each.label(), each.state(), each.start()));
+  }
+
+  @Override
   public boolean hasLostLegs(String entity, int version) {
     return false;
   }

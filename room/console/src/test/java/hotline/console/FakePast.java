@@ -66,6 +66,11 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
   }
 
   @Override
+  public Optional<FlightViews.NoticeHeading> noticeHeading(String entity) {
+    return line.noticeHeading(entity);
+  }
+
+  @Override
   public boolean hasLostLegs(String entity, int version) {
     return false;
   }

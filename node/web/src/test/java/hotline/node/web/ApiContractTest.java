@@ -171,6 +171,7 @@ class ApiContractTest {
               "stripsNeedingAttention",
               "broadFlightsDue",
               "nextTakeOffs",
+              "noticeHeading",
               "proposalsShownOnConflicts",
               "backstopFindings"));
       // Only the pages and the signed forms use these methods.

@@ -35,6 +35,12 @@ public interface LineQueries {
     Optional<FlightViews.Notice> notice(String entity);
 
     /**
+     * Returns the heading of a notice that has not ended. Unlike {@link #notice}, this method reads
+     * no volumes, so the to-do list can call it for each of hundreds of conflicts.
+     */
+    Optional<FlightViews.NoticeHeading> noticeHeading(String entity);
+
+    /**
      * Returns a recorded version of one of this party's flights as it was entered. A broad flight
      * has the times to which this node has shifted it. The result is empty if the flight was
      * entered neither as a route nor as areas with one band, or if its route no longer denotes the

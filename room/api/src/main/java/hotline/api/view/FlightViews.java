@@ -185,6 +185,13 @@ public final class FlightViews {
   }
 
   /**
+   * What names a notice in a list.
+   *
+   * @param name its label if it belongs to this party and has one; otherwise its reference
+   */
+  public record NoticeHeading(String name, NoticeStatus state, Instant start) {}
+
+  /**
    * Two notices of different parties whose volumes overlap, or may overlap.
    *
    * @param certainty {@code EXACT}, or {@code POSSIBLE} if this node does not know the other

@@ -135,6 +135,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   }
 
   @Override
+  public Optional<FlightViews.NoticeHeading> noticeHeading(String entity) {
+    return findLiveNotice(entity)
+        .map(each ->
+            new FlightViews.NoticeHeading(
+                UndeclaredFlights.displayName(store, each.entity()),
+                NoticeStatus.valueOf(each.state().name()),
+                Micros.toInstant(each.startUs())));
+  }
+
+  @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return parseEntityId(entity)
         .map(id -> new NoticeRef(id, version))
