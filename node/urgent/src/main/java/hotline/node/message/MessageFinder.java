@@ -69,6 +69,11 @@ public final class MessageFinder {
     return findMessages(filter, _ -> true);
   }
 
+  /** Returns the urgent messages that are not recorded yet, newest first. */
+  public Stream<MessageStatus> findUnrecordedMessages() {
+    return mergeRecordedAndUrgentMessages(_ -> Stream.empty(), _ -> true, this::statusFromRecord);
+  }
+
   /** Returns the recorded and the unrecorded messages that satisfy their filter, newest first. */
   Stream<MessageStatus> findMessages(
       Predicate<LineMessage> filter, Predicate<Statement> unrecordedFilter) {

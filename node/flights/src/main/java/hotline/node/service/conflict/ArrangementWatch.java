@@ -2,9 +2,11 @@ package hotline.node.service.conflict;
 
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
+import hotline.airspace.typed.EarthSurface.SeaLevel;
 import hotline.line.base.EntityId;
 import hotline.line.message.Arrangement.Region;
 import hotline.line.message.ArrangementLog.Proposal;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.life.FlightLives;
@@ -14,8 +16,10 @@ import hotline.safetynet.flight.BreachCheck;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.track.Track;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -32,6 +36,14 @@ final class ArrangementWatch {
 
   /** The time after an agreement in which the pilot is told, and begins to comply. */
   private static final long REACTION_US = 2 * TELLING_US;
+
+  private static final int CACHED_PLACES_MAX = 2_000;
+
+  /**
+   * The watch reads every arrangement four times a second, and a sea level takes many geodesics.
+   */
+  private final Map<Circle, SeaLevel> seaLevels =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_PLACES_MAX));
 
   private final ViewContext context;
   private final FlightLives lives;
@@ -90,7 +102,9 @@ final class ArrangementWatch {
   }
 
   Binding toBinding(Proposal agreed, EntityId flight) {
-    var sea = context.surface().seaLevel(agreed.arrangement().region().place());
+    SeaLevel sea =
+        seaLevels.computeIfAbsent(
+            agreed.arrangement().region().place(), context.surface()::seaLevel);
     return new Binding(
         agreed.message().id().toString(),
         flight,
