@@ -10,6 +10,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import hotline.alarms.TitleNames;
 import hotline.api.view.ConflictName;
 import hotline.testkit.InBrowser;
 import java.nio.file.Path;
@@ -141,8 +142,13 @@ class NightShiftTest {
     String name =
         ConflictName.of(
             conflict.get("ownReference").asString(), conflict.get("otherReference").asString());
-    String southTitle = "Conflict " + name + ": HAWK2";
-    String northTitle = "Conflict " + name + ": EAGLE1";
+    String southTitle =
+        "Conflict %s: HAWK2 and %s"
+            .formatted(
+                name, TitleNames.flightOf("north", conflict.get("otherReference").asString()));
+    String northTitle =
+        "Conflict %s: EAGLE1 and %s"
+            .formatted(name, TitleNames.flightOf("south", conflict.get("ownReference").asString()));
     south
         .awaitTitles(southTitle)
         .awaitSound(true)

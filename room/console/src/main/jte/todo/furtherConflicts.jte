@@ -7,7 +7,7 @@
 !{var further = card.furtherConflicts();}
 !{int shown = Math.min(further.size(), 2);}
 @for(var item : further.subList(0, shown))
-  @template.todo.also(page, Card.of(item.withTime(item.subjectAs(Conflict.class).nextMeeting(page.now()).start())), body = @`
+  @template.todo.also(page, Card.ofConflictLine(page, item), body = @`
     <p><a href="/?view=map&amp;select=${ItemCard.selectionKey(item)}">${ItemCard.conflictSummary(page, item)}</a></p>
   `)
 @endfor

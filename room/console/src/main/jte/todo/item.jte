@@ -19,6 +19,7 @@
 !{var pass = hotline.console.traffic.PredictedPass.of(item).orElse(null);}
 !{String selection = ItemCard.selectionKey(item);}
 !{boolean several = item.kind() == ItemKind.CONFLICT_BATCH || (item.flood() != null && !item.flood().own());}
+!{boolean isCaused = entry.cause() != null;}
 !{boolean brief = !card && ItemCard.fitsOneLine(item);}
 <li class="item ${priority}${brief ? " brief" : ""}" data-state="${entry.state().name().toLowerCase(java.util.Locale.ROOT)}"
     data-key="${item.key()}" data-late="${overdue}" data-select="${selection}" data-danger="${entry.isOpenDanger()}" data-aircraft="${(item.sounds() || entry.isOpenDanger()) && !ItemCard.tracksOf(item).isEmpty() ? ItemCard.tracksOf(item) : null}"
@@ -34,9 +35,9 @@
     </details>
   @else
     <span class="shape">${AlarmShapes.renderShape(entry.isCollisionCourse() ? "p1" : card || !priority.equals("p3") ? priority : "p4")}</span>
-    <h3><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, entry))}</span></h3>
+    <h3 data-joined="${isCaused ? entry.heading().key() : null}"><span role="${item.isAlarm() ? "alert" : null}">${hotline.alarms.KeepOutTitles.onCard(item).map(page::localise).orElseGet(() -> ItemCard.title(page, entry.heading()))}</span></h3>
   @endif
-  @if(item.time() != null && !brief && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
+  @if(item.time() != null && !brief && !isCaused && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="left" aria-live="off">@template.todo.timer(page, item)</span>@endif
   <div class="do">
     @if(!card && item.isConflict())
       <p>${ItemCard.conflictSummary(page, item)}</p>
@@ -47,7 +48,8 @@
         @if(entry.isFinding())${list.renderBody(page, item)}@endif
         ${entry.renderPhrase(page, list.adviceMode())}
         @template.todo.warn(page, entry)
-        @if(!entry.isFinding())${list.renderBody(page, item)}@endif${entry.renderJoined(page, list)}
+        @if(!entry.isFinding() && !isCaused)${list.renderBody(page, item)}@endif${entry.renderJoined(page, list)}
+        @if(isCaused)${list.renderBody(page, entry.heading())}@endif
       @endif
       @if(item.isAlarm())
         @template.todo.acceptAlarm(page, item)

@@ -1,10 +1,13 @@
-<%-- The rest of an aircraft's card: its further dangers, and the WARNINGs of both sides. --%>
+<%-- The rest of an aircraft's card: its further dangers, its conflicts, and the WARNINGs of both sides. --%>
 @import hotline.console.message.MessageText
 @param hotline.console.page.PageContext page
 @param hotline.console.todo.TodoList list
 @param hotline.console.todo.Card card
 !{var warned = card.warningTime().orElse(null);}
 !{var warnings = card.sentWarnings(page);}
+@if(card.cause() != null)
+  @template.todo.also(page, hotline.console.todo.Card.of(card.item()), worst = true, body = @`${list.renderBody(page, card.item())}`)
+@endif
 @for(var line : card.lines())
   !{var waiting = card.calls().mustWait() ? card.calls().phrases().get(line.item().key()) : null;}
   @template.todo.also(page, line, body = @`
@@ -15,6 +18,9 @@
   @template.todo.findingCalls(page, line)
 @endfor
 @if(card.omittedLines() > 0)<p class="in-row"><a href="/todo">${page.text("todo.more", card.omittedLines())}</a></p>@endif
+@for(var conflict : card.conflictLines())
+  @template.todo.also(page, hotline.console.todo.Card.ofConflictLine(page, conflict), body = @`${list.renderBody(page, conflict)}`)
+@endfor
 @for(var received : card.receivedWarnings())
   !{var text = new MessageText(page, received.incomingMessage());}
   @template.todo.also(page, hotline.console.todo.Card.of(received), body = @`

@@ -21,10 +21,10 @@
 @if(warning.strangers())@template.traffic.followUp(page, warning)@endif
 @if(warning.keepOut())
   <a href="/?view=map&amp;select=message:${warning.entity()}" data-select="message:${warning.entity()}">${page.text("todo.show-on-map")}</a>
-@elseif(warning.own() && warning.line() == null &&  warning.state() != AlertState.PAST)
-  @for(var intruder : warning.aircraft().stream().limit(2).toList())
-    !{String name = TrafficText.displayName(intruder.aircraft());}
-    <a class="btn big" href="${ProximityText.identifyUrl(warning, intruder.aircraft())}">${page.text("proximity.identify")}@if(warning.aircraftCount() > 1) ${Format.isolateValue(name)}@endif</a>
+@elseif(warning.concernsOurFlight() && warning.state() != AlertState.PAST)
+  @for(var aircraft : ProximityText.unidentifiedAircraft(warning))
+    !{String name = TrafficText.displayName(aircraft);}
+    <a class="btn big" href="${ProximityText.identifyUrl(warning, aircraft)}">${page.text("proximity.identify")}@if(warning.aircraftCount() > 1) ${Format.isolateValue(name)}@endif</a>
   @endfor
 @endif
 <a href="/traffic#tp">${page.text("todo.details")}</a>

@@ -11,7 +11,7 @@
 !{gg.jte.Content counted = @`
   @if(section.countedConflicts() > 0)
     <li class="item p4 counted conflicts" data-key="counted">
-      <h3><a href="/flights">${page.text("todo.conflicts.more", section.countedConflicts())}</a></h3>
+      <h3><a href="/flights">${page.text(section.listsConflicts() ? "todo.conflicts.more" : "todo.conflicts.count", section.countedConflicts())}</a></h3>
       @if(kind != TodoSection.ARRANGED)<a href="/plan">${page.text("todo.conflicts.plan")}</a>@endif
     </li>
   @endif

@@ -190,14 +190,14 @@ final class ConflictItems {
         "todo.conflict", new TitleNames.Identifier(nameOf(ownFlight(context, conflict), conflict)));
   }
 
-  private static Optional<FlightViews.NoticeHeading> ownFlight(RuleContext context, Conflict conflict) {
-    return IfRecordOpen.queryOrEmpty(() -> context.api().notices().noticeHeading(conflict.ownEntity()));
+  private static Optional<FlightViews.NoticeHeading> ownFlight(
+      RuleContext context, Conflict conflict) {
+    return IfRecordOpen.queryOrEmpty(
+        () -> context.api().notices().noticeHeading(conflict.ownEntity()));
   }
 
   private static String nameOf(Optional<FlightViews.NoticeHeading> flight, Conflict conflict) {
-    return flight
-        .map(FlightViews.NoticeHeading::name)
-        .orElse(conflict.ownReference());
+    return flight.map(FlightViews.NoticeHeading::name).orElse(conflict.ownReference());
   }
 
   /**

@@ -54,7 +54,7 @@ public record EndangeredAircraft(String name, @Nullable String track, @Nullable 
       case ProximityViews.Warning area ->
           Stream.concat(
               ours(area.aircraft().stream().map(ProximityViews.Intruder::aircraft)),
-              area.own() && !area.keepOut() && area.line() == null
+              area.concernsOurFlight()
                   ? Stream.of(ofFlight(Objects.requireNonNullElse(area.label(), area.reference())))
                   : Stream.empty());
       case AircraftDanger danger ->

@@ -95,7 +95,7 @@ public final class ProximityItems {
         inside ? "proximity.foreign.current" : "proximity.foreign.predicted", flight, party);
   }
 
-  /** Names the flight, and the volume if the flight has several, as a value for a sentence. */
+  /** Names the flight or the keep-out, as a value for a sentence. */
   public static Object flightLabel(Warning warning) {
     if (warning.keepOutName() != null) {
       return warning.keepOutName();
@@ -105,15 +105,10 @@ public final class ProximityItems {
           ? Sentence.of("obstacle.keep-out.own")
           : Sentence.of("obstacle.keep-out", TitleNames.party(warning.party()));
     }
-
-    var name =
-        new TitleNames.Identifier(
-            warning.own()
-                ? Objects.requireNonNullElse(warning.label(), warning.reference())
-                : TitleNames.flightCode(warning.reference()));
-    return warning.volume() == null
-        ? name
-        : Sentence.of("proximity.volume", name, warning.volume());
+    return new TitleNames.Identifier(
+        warning.own()
+            ? Objects.requireNonNullElse(warning.label(), warning.reference())
+            : TitleNames.flightCode(warning.reference()));
   }
 
   private static Sentence lineTitle(Warning warning, Object line) {

@@ -13,9 +13,6 @@ import hotline.api.view.traffic.DangerOccurrence;
 import hotline.api.view.traffic.TrafficViews.Aircraft;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -26,30 +23,6 @@ class AircraftCardTest extends EncounterFixture {
   @BeforeEach
   void prepareTheDangers() {
     dangers = new SampleDangers(line, "en");
-  }
-
-  /** Returns the markup of the banner's rows and of the list's items that contain a text. */
-  private List<String> itemsWith(String words) {
-    String page = list();
-    return Stream.of(
-            page.substring(0, page.indexOf("class=\"status-line\"")).split("<li class=\"item"))
-        .skip(1)
-        .filter(each -> text(each).contains(words))
-        .toList();
-  }
-
-  private String onlyItemWith(String words) {
-    List<String> found = itemsWith(words);
-    assertThat(found).as(words).hasSize(1);
-    return found.getFirst();
-  }
-
-  private void acknowledge(String card) {
-    Matcher item = Pattern.compile("name=\"item\" value=\"([^\"]*)").matcher(card);
-    Matcher joined = Pattern.compile("name=\"joined\" value=\"([^\"]*)").matcher(card);
-    assertThat(item.find()).isTrue();
-    String lines = joined.find() ? joined.group(1) : "";
-    var _ = screen.postForm("/act/todo/accept", "item=" + item.group(1) + "&joined=" + lines);
   }
 
   @Test

@@ -1,5 +1,7 @@
 package hotline.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertAlarm;
 import hotline.api.view.traffic.AlertState;
@@ -16,6 +18,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Stages alerts on a fake line, and reads the list that results. */
@@ -113,6 +118,30 @@ abstract class EncounterFixture {
 
   String list() {
     return screen.fetchHtml("/menu").replaceAll("</?bdi[^>]*>", "");
+  }
+
+  /** Returns the markup of the banner's rows and of the list's items that contain a text. */
+  List<String> itemsWith(String words) {
+    String page = list();
+    return Stream.of(
+            page.substring(0, page.indexOf("class=\"status-line\"")).split("<li class=\"item"))
+        .skip(1)
+        .filter(each -> text(each).contains(words))
+        .toList();
+  }
+
+  String onlyItemWith(String words) {
+    List<String> found = itemsWith(words);
+    assertThat(found).as(words).hasSize(1);
+    return found.getFirst();
+  }
+
+  void acknowledge(String card) {
+    Matcher item = Pattern.compile("name=\"item\" value=\"([^\"]*)").matcher(card);
+    Matcher joined = Pattern.compile("name=\"joined\" value=\"([^\"]*)").matcher(card);
+    assertThat(item.find()).isTrue();
+    String lines = joined.find() ? joined.group(1) : "";
+    var _ = screen.postForm("/act/todo/accept", "item=" + item.group(1) + "&joined=" + lines);
   }
 
   String worstCard() {

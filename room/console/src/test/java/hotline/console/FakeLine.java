@@ -229,7 +229,9 @@ public class FakeLine extends FakeDisputeFeatures {
     return notice(entity)
         .map(each ->
             new FlightViews.NoticeHeading(
-                each.label() == null ? each.reference() : each.label(), each.state(), each.start()));
+                each.label() == null ? each.reference() : each.label(),
+                each.state(),
+                each.start()));
   }
 
   @Override

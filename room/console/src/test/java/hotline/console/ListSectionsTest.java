@@ -51,7 +51,7 @@ class ListSectionsTest {
             "Next 15 minutes",
             "24 more conflicts",
             "Later",
-            "270 more conflicts",
+            "270 conflicts",
             "Plan moves for all");
   }
 

@@ -1,12 +1,13 @@
 package hotline.console.conflict;
 
+import hotline.alarms.TitleNames;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.view.ConflictName;
 import hotline.api.view.FlightViews;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.console.page.Format;
 import hotline.console.page.Html;
 import hotline.console.page.PageContext;
-import hotline.console.present.FlightText;
 import hotline.console.present.LevelText;
 import hotline.console.present.PlaceName;
 import java.util.Optional;
@@ -40,13 +41,18 @@ public record ConflictText(PageContext page, Conflict conflict) {
     return page.cache().isSharedConflictName(name) ? name + " (" + reference + ")" : name;
   }
 
-  /** Returns the name and this party's flight, as in {@code Conflict K472: EWG1YF}. */
+  /** Returns the name and both flights, as in {@code Conflict K472: EWG1YF and South F4VTB}. */
   public Html title() {
-    String flight =
-        page.findNotice(conflict.ownEntity())
-            .map(FlightText::nameOf)
+    String ours =
+        IfRecordOpen.queryOrEmpty(() -> page.view().notices().noticeHeading(conflict.ownEntity()))
+            .map(FlightViews.NoticeHeading::name)
             .orElse(conflict.ownReference());
-    return page.text("conflict.title", Format.isolateValue(name()), Format.isolateValue(flight));
+    String theirs = TitleNames.flightOf(conflict.otherParty(), conflict.otherReference());
+    return page.text(
+        "conflict.title",
+        Format.isolateValue(name()),
+        Format.isolateValue(ours),
+        Format.isolateValue(theirs));
   }
 
   /** Returns how closely the two flights pass each other, or nothing if that is not known. */

@@ -10,7 +10,10 @@ import hotline.api.query.TodoItem;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.StripViews.AircraftStrip;
+import hotline.api.view.traffic.ProximityViews;
 import hotline.console.page.PageContext;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +34,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The dangers are taken from the worst to the least. Each opens a card for those of its aircraft
  * that have none yet, and becomes a line on the cards of the others. Aircraft that fly together
- * count as one. The WARNINGs and the instructions for pilots then join the card that they concern.
+ * count as one. The causes, the conflicts, the WARNINGs and the instructions for pilots then join
+ * the card that they concern, so that all items about one pair are on the same card.
  */
 final class AircraftCards {
+  /** The conflicts for which the card of an aircraft has no line keep their own cards and rows. */
+  private static final int CONFLICT_LINES_MAX = 2;
+
+  /** A conflict that begins within this time may be what the feeds already show as a danger. */
+  private static final Duration CONFLICT_PRESENCE = Duration.ofMinutes(2);
+
   /** A card that is being assembled. */
   private static final class Draft {
     final TodoItem item;
     final List<TodoItem> joined = new ArrayList<>();
     final Set<EndangeredAircraft> aircraft = new LinkedHashSet<>();
     final List<PilotInstruction> instructions = new ArrayList<>();
+    @Nullable TodoItem cause;
 
     Draft(TodoItem item) {
       this.item = item;
@@ -69,7 +81,15 @@ final class AircraftCards {
         .sorted(Comparator.comparing(each -> !Gravity.isOpenDanger(each)))
         .forEachOrdered(this::addDanger);
     joinWarnings(items);
-    joinConflicts(items);
+    List<Draft> open =
+        draftsByKey.values().stream()
+            .filter(each -> Gravity.isOpenDanger(each.item) && !each.aircraft.isEmpty())
+            .toList();
+    if (!open.isEmpty()) {
+      joinCauses(open, items);
+      joinPresentConflicts(open, items);
+    }
+    joinFurtherConflicts(items);
     Map<String, Card> others = new HashMap<>();
     for (TodoItem item : items) {
       if (!draftsByKey.containsKey(item.key()) && !joinedKeys.contains(item.key())) {
@@ -90,6 +110,7 @@ final class AircraftCards {
     List<EndangeredAircraft> aircraft = List.copyOf(draft.aircraft);
     return new Card(
         draft.item,
+        draft.cause,
         List.copyOf(draft.joined),
         aircraft,
         AreaCalls.of(draft.dangers().toList(), aircraft, draft.instructions, items));
@@ -170,11 +191,94 @@ final class AircraftCards {
     return strips;
   }
 
-  /** Puts the conflicts of a flight on the card that one of them has, unless they are arranged. */
-  private void joinConflicts(List<TodoItem> items) {
+  /** Heads each card with the cause of its worst danger, if the list has one. */
+  private void joinCauses(List<Draft> drafts, List<TodoItem> items) {
+    List<TodoItem> mistimed =
+        items.stream().filter(each -> RelatedItems.mistimedFlight(each).isPresent()).toList();
+    for (Draft draft : drafts) {
+      if (RelatedItems.canFollowFromWrongTime(draft.item)) {
+        Set<String> flights = RelatedItems.flightsIn(draft.item, strips());
+        Stream.concat(
+                mistimed.stream()
+                    .filter(each -> !joinedKeys.contains(each.key()))
+                    .filter(each -> flights.contains(RelatedItems.mistimedFlight(each).get())),
+                draft.joined.stream()
+                    .filter(each -> RelatedItems.isDeviationInto(each, draft.item)))
+            .findFirst()
+            .ifPresent(cause -> {
+              draft.cause = cause;
+              draft.joined.remove(cause);
+              joinedKeys.add(cause.key());
+            });
+      }
+    }
+  }
+
+  /**
+   * Puts a conflict on the card that has a danger between the same two flights. The node cannot
+   * know which flight another party's track belongs to, so the conflicts that an aircraft is flying
+   * into at present join its card too.
+   */
+  private void joinPresentConflicts(List<Draft> drafts, List<TodoItem> items) {
+    List<TodoItem> conflicts =
+        items.stream()
+            .filter(each -> !RelatedItems.flightsInConflict(each).isEmpty())
+            .filter(each -> each.section(page.now()) != TodoSection.ARRANGED)
+            .toList();
+    for (Draft draft : drafts) {
+      List<Set<String>> pairs =
+          draft.dangers().map(each -> RelatedItems.flightsIn(each, strips())).toList();
+      joinAsLines(
+          draft,
+          conflicts,
+          each ->
+              pairs.stream()
+                  .anyMatch(pair -> pair.containsAll(RelatedItems.flightsInConflict(each))));
+    }
+    Instant soon = page.now().plus(CONFLICT_PRESENCE);
+    for (Draft draft : drafts) {
+      Set<String> flights = RelatedItems.flightsOf(draft.aircraft, strips());
+      if (draft.item.subject() instanceof ProximityViews.Warning warning) {
+        flights.add(warning.entity());
+      }
+      joinAsLines(
+          draft,
+          conflicts,
+          each ->
+              each.subject() instanceof Conflict conflict
+                  && flights.contains(conflict.ownEntity())
+                  && conflict.nextMeeting(page.now()).start().isBefore(soon));
+    }
+  }
+
+  /**
+   * Adds conflicts to a card while it has room. Where one conflict sounds for several, its line
+   * stands only for itself, because the card may not show the others.
+   */
+  private void joinAsLines(Draft draft, List<TodoItem> conflicts, Predicate<TodoItem> belongs) {
+    long lines =
+        draft.joined.stream()
+            .filter(each -> !RelatedItems.flightsInConflict(each).isEmpty())
+            .count();
+    conflicts.stream()
+        .filter(each -> !joinedKeys.contains(each.key()) && belongs.test(each))
+        .sorted(Comparator.comparing(each -> !each.sounds()))
+        .limit(CONFLICT_LINES_MAX - lines)
+        .forEachOrdered(each -> {
+          draft.joined.add(each.parts().getFirst());
+          joinedKeys.add(each.key());
+        });
+  }
+
+  /**
+   * Puts the remaining conflicts of a flight on the card that one of them has, unless they are
+   * arranged. That card also lists each one that it acknowledges, even if it is on another card.
+   */
+  private void joinFurtherConflicts(List<TodoItem> items) {
     Map<String, Draft> cardsByFlight = new HashMap<>();
     for (TodoItem item : items) {
       if (item.subject() instanceof Conflict conflict
+          && !joinedKeys.contains(item.key())
           && item.section(page.now()) == TodoSection.ACT_NOW) {
         draftsByKey.put(
             item.key(), cardsByFlight.computeIfAbsent(conflict.ownEntity(), _ -> new Draft(item)));
@@ -183,6 +287,7 @@ final class AircraftCards {
     for (TodoItem item : items) {
       if (item.subject() instanceof Conflict conflict
           && !draftsByKey.containsKey(item.key())
+          && (!joinedKeys.contains(item.key()) || item.state() == TodoItem.State.UNSEEN)
           && item.section(page.now()) != TodoSection.ARRANGED) {
         Optional.ofNullable(cardsByFlight.get(conflict.ownEntity()))
             .ifPresent(card -> join(card, item));

@@ -26,28 +26,48 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An item as the list beside a page presents it. The card of an aircraft also stands for its other
- * dangers and for the WARNINGs about them, which remain separate items for the API and the pagers.
- * {@link AircraftCards} decides what belongs together.
+ * dangers, for their cause, and for the conflicts and WARNINGs about them, which all remain
+ * separate items for the API and the pagers. {@link AircraftCards} decides what belongs together.
  *
- * @param item gives the card its title; on the card of an aircraft, it is the worst danger
- * @param joined the further dangers, the worst first, and the WARNINGs
+ * @param item gives the card its place; on the card of an aircraft, it is the worst danger
+ * @param cause what has caused that danger, and therefore stands above it; null if nothing is known
+ * @param joined the further dangers, the worst first, and the conflicts and WARNINGs
  * @param aircraft this party's aircraft whose card this is
  * @param calls what their pilots have to be told, apart from an avoiding action
  */
 public record Card(
-    TodoItem item, List<TodoItem> joined, List<EndangeredAircraft> aircraft, AreaCalls calls) {
+    TodoItem item,
+    @Nullable TodoItem cause,
+    List<TodoItem> joined,
+    List<EndangeredAircraft> aircraft,
+    AreaCalls calls) {
   /** Another party can cause any number of dangers, and must not make a card grow with them. */
   private static final int LINES_MAX = 3;
 
   public static Card of(TodoItem item) {
-    return new Card(item, List.of(), EndangeredAircraft.of(item), AreaCalls.NONE);
+    return new Card(item, null, List.of(), EndangeredAircraft.of(item), AreaCalls.NONE);
+  }
+
+  /** Returns a conflict as a line of a card, whose timer counts to the meeting of its flights. */
+  public static Card ofConflictLine(PageContext page, TodoItem item) {
+    return of(
+        item.subject() instanceof Conflict conflict
+            ? item.withTime(conflict.nextMeeting(page.now()).start())
+            : item);
   }
 
   private Stream<TodoItem> items() {
-    return Stream.concat(Stream.of(item), joined.stream());
+    return Stream.of(Stream.of(item), Stream.ofNullable(cause), joined.stream())
+        .flatMap(each -> each);
+  }
+
+  /** Returns the item that gives the card its title and its buttons. */
+  public TodoItem heading() {
+    return cause == null ? item : cause;
   }
 
   /** Returns whether an item is about two aircraft whose alert has not ended. */
@@ -170,12 +190,19 @@ public record Card(
     return joined.stream().filter(TodoItem::isDanger).count() - lines().size();
   }
 
+  /** Returns the conflicts on the card of an aircraft, each of which is a line. */
+  public List<TodoItem> conflictLines() {
+    return item.isDanger()
+        ? joined.stream().filter(each -> !RelatedItems.flightsInConflict(each).isEmpty()).toList()
+        : List.of();
+  }
+
   /**
    * Returns the further conflicts of the flight whose conflict gives the title, the earliest first.
    */
   public List<TodoItem> furtherConflicts() {
     return joined.stream()
-        .filter(TodoItem::isConflict)
+        .filter(each -> item.isConflict() && each.isConflict())
         .sorted(Comparator.comparing(each -> each.subjectAs(Conflict.class).overlapStart()))
         .toList();
   }
@@ -219,7 +246,7 @@ public record Card(
 
   /** Returns the state of the item, or that of a joined item which sounds. */
   public TodoItem.State state() {
-    return joined.stream().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
+    return items().anyMatch(TodoItem::sounds) ? TodoItem.State.UNACCEPTED : item.state();
   }
 
   boolean soundsOrHasUrgentMessage() {
@@ -248,9 +275,11 @@ public record Card(
    * danger that the card does not show is not among them.
    */
   public String joinedKeys() {
-    return Stream.concat(
+    return Stream.of(
+            Stream.ofNullable(cause),
             lines().stream().map(Card::item),
-            joined.stream().filter(each -> !each.isDanger() && !each.isConflict()))
+            joined.stream().filter(each -> item.isDanger() && !each.isDanger()))
+        .flatMap(each -> each)
         .filter(TodoItem::canBeAcknowledged)
         .map(TodoItem::key)
         .collect(Collectors.joining("\n"));

@@ -2,27 +2,31 @@ package hotline.console.todo;
 
 import hotline.alarms.EndangeredAircraft;
 import hotline.alarms.TitleNames;
+import hotline.alarms.TitleNames.Identifier;
 import hotline.api.query.TodoItem;
 import hotline.api.view.traffic.PositionViews.ReportedAlert;
+import hotline.api.view.traffic.ProximityViews.Intruder;
+import hotline.api.view.traffic.ProximityViews.Warning;
+import hotline.api.view.traffic.TrafficViews.Aircraft;
 import hotline.api.view.traffic.TrafficViews.Alert;
 import hotline.console.page.PageContext;
 import hotline.console.traffic.AfterThePass;
 import hotline.console.traffic.PredictedPass;
+import hotline.console.traffic.TrafficText;
 import hotline.text.Sentence;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Words the title of a danger for a screen. Unlike the title that the API and the pagers get, it
- * names this party's aircraft, the threat, and whether the aircraft have passed each other.
+ * names the aircraft in an area, the threat, and whether the aircraft have passed each other.
  */
 public final class DangerTitles {
   private static final int NAMES_MAX = 4;
 
   private DangerTitles() {}
 
-  static Sentence of(PageContext page, Card card) {
-    TodoItem item = card.item();
+  static Sentence of(PageContext page, TodoItem item) {
     Sentence title = item.title();
     if (hasPassed(page, item)) {
       return Sentence.of("todo.traffic.passed", title.values().get(0), title.values().get(1));
@@ -34,32 +38,67 @@ public final class DangerTitles {
           case "proximity.foreign.current" -> "todo.area.foreign.current";
           case "proximity.foreign.predicted" -> "todo.area.foreign.predicted";
           case "proximity.foreign.possible" -> "todo.area.foreign.possible";
+          case "proximity.own.current" -> "todo.area.own.current";
+          case "proximity.own.predicted" -> "todo.area.own.predicted";
           default -> null;
         };
-    if (named == null || card.aircraft().isEmpty()) {
-      return PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(title);
-    }
+    return named != null && item.subject() instanceof Warning warning
+        ? ofArea(named, title, warning)
+        : PredictedPass.of(item).map(pass -> pass.titleOf(item)).orElse(title);
+  }
+
+  /** Names the aircraft that are inside an area apart from those that are about to enter it. */
+  private static Sentence ofArea(String key, Sentence title, Warning warning) {
     Object area = title.values().getFirst();
     // The phrase for the pilot says where a keep-out is.
     if (area instanceof Sentence name && name.key().equals("keep-out.with-place")) {
       area = name.values().getFirst();
     }
-    TitleNames.Identifier names = namesOf(item, card.aircraft());
-    return title.values().size() == 1
-        ? Sentence.of(named, names, area)
-        : Sentence.of(named, names, area, title.values().getLast());
+    boolean isEntered = warning.aircraft().stream().anyMatch(Intruder::inside);
+    List<Aircraft> first = aircraftOf(warning, isEntered);
+    List<Aircraft> entering = isEntered ? aircraftOf(warning, false) : List.of();
+    Sentence result =
+        Sentence.of(key, subjectOf(first), area, TitleNames.party(warning.party()), first.size());
+    return entering.isEmpty()
+        ? result
+        : Sentence.of(
+            "todo.area.entering", result, join(entering.stream().map(TrafficText::displayName)));
+  }
+
+  private static List<Aircraft> aircraftOf(Warning warning, boolean inside) {
+    return warning.aircraft().stream()
+        .filter(each -> each.inside() == inside)
+        .map(Intruder::aircraft)
+        .toList();
+  }
+
+  /** Names aircraft at the beginning of a title, and says which of them are ours. */
+  private static Object subjectOf(List<Aircraft> aircraft) {
+    Identifier ours = join(aircraft.stream().filter(Aircraft::own).map(TrafficText::displayName));
+    Identifier others =
+        join(aircraft.stream().filter(each -> !each.own()).map(TrafficText::displayName));
+    if (ours.text().isEmpty()) {
+      return others;
+    }
+    return others.text().isEmpty()
+        ? Sentence.of("todo.area.ours", ours)
+        : Sentence.of("todo.area.others-and-ours", others, ours);
   }
 
   /** Names those aircraft of a danger that are on the given card. */
-  static TitleNames.Identifier namesOf(TodoItem danger, List<EndangeredAircraft> onCard) {
-    List<EndangeredAircraft> all =
-        EndangeredAircraft.of(danger).stream().filter(onCard::contains).toList();
-    return new TitleNames.Identifier(
-        all.stream()
-                .limit(NAMES_MAX)
-                .map(EndangeredAircraft::name)
-                .collect(Collectors.joining(", "))
-            + (all.size() > NAMES_MAX ? ", …" : ""));
+  static Identifier namesOf(TodoItem danger, List<EndangeredAircraft> onCard) {
+    return join(
+        EndangeredAircraft.of(danger).stream()
+            .filter(onCard::contains)
+            .map(EndangeredAircraft::name));
+  }
+
+  /** Joins the last names, because a new sound is about the latest arrivals. */
+  private static Identifier join(Stream<String> names) {
+    List<String> all = names.toList();
+    int omitted = Math.max(0, all.size() - NAMES_MAX);
+    return new Identifier(
+        String.join(", ", all.subList(omitted, all.size())) + (omitted > 0 ? ", …" : ""));
   }
 
   /**

@@ -57,11 +57,6 @@ public final class ItemCard {
 
   /** Returns the title. That of a message also states how far the message has progressed. */
   public static Html title(PageContext page, TodoItem item) {
-    return title(page, Card.of(item));
-  }
-
-  public static Html title(PageContext page, Card card) {
-    TodoItem item = card.item();
     try {
       return switch (item.subject()) {
         case Message message when item.flood() == null -> messageTitle(page, message);
@@ -71,7 +66,7 @@ public final class ItemCard {
             page.text("pilot.tell.name", Format.isolateValue(all.getFirst().name()));
         case CallViews.VoiceCall call ->
             new CallDescription(page, call).withMode(page.localise(item.title()));
-        case null, default -> page.localise(DangerTitles.of(page, card));
+        case null, default -> page.localise(DangerTitles.of(page, item));
       };
     } catch (RuntimeException e) {
       var _ = reportFailure(page, e);

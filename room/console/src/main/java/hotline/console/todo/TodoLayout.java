@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The to-do list as it appears beside every page. Its size does not grow with the number of
@@ -61,6 +62,11 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
       TodoSection kind, List<Card> cards, int countedConflicts, int countedAlerts) {
     public int size() {
       return cards.size() + countedConflicts + countedAlerts;
+    }
+
+    /** Returns whether the counted conflicts follow others that are listed. */
+    public boolean listsConflicts() {
+      return cards.stream().anyMatch(card -> card.item().isConflict());
     }
   }
 
@@ -106,7 +112,7 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
       if (kind == TodoSection.ACT_NOW) {
         // F2 acknowledges the first item that sounds, so this one precedes the conflicts' cards.
         int index = conflicts.isEmpty() ? cards.size() : cards.indexOf(conflicts.getFirst());
-        acknowledgeAllItem(page, list.items()).ifPresent(item -> cards.add(index, Card.of(item)));
+        acknowledgeAllItem(page, all).ifPresent(item -> cards.add(index, Card.of(item)));
         moveAnswersBehindAlarms(cards);
       } else {
         cards.sort(Comparator.comparing(Card::severity));
@@ -199,11 +205,16 @@ public record TodoLayout(List<Section> sections, int omitted, Map<String, Pin> p
 
   /**
    * Returns a card that represents all sounding conflicts, if any of them has no card of its own.
-   * Acknowledging it covers exactly the conflicts that it counted when it was rendered.
+   * Acknowledging it covers exactly the conflicts that it counted when it was rendered. It omits
+   * those on the cards of aircraft.
    */
-  private static Optional<TodoItem> acknowledgeAllItem(PageContext page, List<TodoItem> items) {
+  private static Optional<TodoItem> acknowledgeAllItem(PageContext page, List<Card> cards) {
     List<TodoItem> sounding =
-        items.stream().filter(item -> item.isConflict() && item.sounds()).toList();
+        cards.stream()
+            .flatMap(
+                card -> Stream.concat(Stream.of(card.item()), card.furtherConflicts().stream()))
+            .filter(item -> item.isConflict() && item.sounds())
+            .toList();
     if (sounding.stream().allMatch(item -> item.section(page.now()) == TodoSection.ACT_NOW)) {
       return Optional.empty();
     }

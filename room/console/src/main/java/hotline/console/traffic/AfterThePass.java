@@ -1,6 +1,5 @@
 package hotline.console.traffic;
 
-import java.util.Optional;
 import hotline.api.view.StripViews;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.AlertViews.Coordinated;
@@ -18,6 +17,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -41,7 +41,8 @@ public final class AfterThePass {
   private static final Duration PASS_AWAITED = Duration.ofMinutes(5);
 
   /** The position and the velocity of one aircraft as another sees them. */
-  private record RelativeMotion(double eastNm, double northNm, double eastKnots, double northKnots) {
+  private record RelativeMotion(
+      double eastNm, double northNm, double eastKnots, double northKnots) {
     /** Returns the motion, or empty unless both tracks are trusted and have a velocity. */
     static Optional<RelativeMotion> of(@Nullable Track from, @Nullable Track to) {
       if (from == null || to == null || !isTrusted(from) || !isTrusted(to)) {

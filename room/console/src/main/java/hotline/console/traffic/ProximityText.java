@@ -26,9 +26,20 @@ public final class ProximityText {
 
   private ProximityText() {}
 
-  /** Names the flight, and the volume if the flight has several. */
   public static Html flightLabel(PageContext page, Warning warning) {
     return page.localise(ProximityItems.flightLabel(warning));
+  }
+
+  /**
+   * Returns the first intruders that may be the flight's own aircraft. One that has a strip is
+   * known to be another of ours.
+   */
+  public static List<TrafficViews.Aircraft> unidentifiedAircraft(Warning warning) {
+    return warning.aircraft().stream()
+        .map(ProximityViews.Intruder::aircraft)
+        .filter(each -> !each.own())
+        .limit(2)
+        .toList();
   }
 
   /** Returns the address of the flight's form for its aircraft, filled in with an intruder. */

@@ -177,7 +177,7 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
   /** Returns the endings of arrangements that were sent directly, and are not recorded yet. */
   public List<ArrangementLog.Ending> unrecordedArrangementEndings() {
     return messageFinder
-        .findMatchingOrUnrecordedMessages(_ -> false)
+        .findUnrecordedMessages()
         .flatMap(each -> ArrangementLog.Ending.of(each.body(), each.party(), each.mode()).stream())
         .toList();
   }

@@ -61,7 +61,12 @@ public final class ProximityViews {
       @Nullable DangerOccurrence occurrence,
       @Nullable String line,
       Boolean strangers,
-      @Nullable Sentence keepOutName) {}
+      @Nullable Sentence keepOutName) {
+    /** Returns whether the volume is the airspace of one of this party's flights. */
+    public boolean concernsOurFlight() {
+      return own && !keepOut && line == null;
+    }
+  }
 
   /**
    * An aircraft that is inside a declared volume or about to enter it.

@@ -154,7 +154,7 @@ function lacksRoom(cards, required) {
  */
 const leastHeightOf = (cards) =>
   cards.reduce((sum, card) => {
-    const bottoms = [...card.querySelectorAll("h3, .left, .to-pilot:not(details *)")].map(
+    const bottoms = [...card.querySelectorAll("h3, .left, .worst, .to-pilot:not(details *)")].map(
       (each) => each.getBoundingClientRect().bottom,
     );
     const neededPx = Math.max(...bottoms) - card.getBoundingClientRect().top + card.scrollTop;
