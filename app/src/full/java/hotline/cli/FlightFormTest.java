@@ -223,8 +223,9 @@ class FlightFormTest {
       PlaywrightAssertions.assertThat(north.locateAll("#selected button[value=ENDED]")).isHidden();
       north.locateAll("#selected .end-flight summary").click();
       north.pressButton("Yes, end BOARD6").awaitText(row + ".past", "ended");
-      north.locateAll("#selected a[href$=repeat]").click();
-      north.awaitText("h1", "Repeat BOARD6").awaitText("[data-note=levels]", "FL520 to FL530");
+      north.locateAll("#selected a[href*=repeat]").click();
+      north.awaitText("h1", "Repeat flights");
+      north.pressButton("Review the copies").awaitText(".import-table", "BOARD6");
       assertThat(north.takeErrors()).isEmpty();
     }
   }

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
@@ -122,6 +123,28 @@ class FlightPagesTest {
     return Objects.requireNonNull(response.location());
   }
 
+  /** Follows the link that repeats a flight, and declares its copy on the following day. */
+  private static FlightViews.Notice repeat(FlightViews.Notice flight) {
+    String link = find("href=\"(/report/repeat[^\"]+)", get(pathOf(flight))).replace("&amp;", "&");
+    assertThat(get(link)).contains("value=\"" + flight.entity() + "\" checked");
+    var form = fields(link.replaceFirst(".*\\?", "do=repeat&"));
+    form.put("on", List.of(LocalDate.parse(find("day=([\\d-]+)", link)).plusDays(1).toString()));
+    String review = html(post("/act/import", form));
+
+    String file = find("name=\"file\" value=\"(\\w+)", review);
+    String key = find("name=\"keys\"[^>]* value=\"([\\w.]+)", review);
+    nextAddress(post("/act/import/declare", fields("file=" + file + "&keys=" + key)));
+    return north.notices().notices(false).stream()
+        .filter(each -> Objects.equals(each.label(), flight.label()))
+        .filter(each -> !each.entity().equals(flight.entity()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String find(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().findFirst().orElseThrow().group(1);
+  }
+
   private static FlightViews.Notice flightNamed(String label) {
     return north.notices().notices(true).stream()
         .filter(each -> label.equals(each.label()))
@@ -168,7 +191,6 @@ class FlightPagesTest {
     assertThat(visible(get(pathOf(flight))))
         .contains("What we fly", ROUTE, "What South learns", "Somewhere in ");
     assertThat(get(pathOf(flight) + "/amend")).contains("value=\"broad\" checked", ROUTE);
-    assertThat(get(pathOf(flight) + "/repeat")).contains("value=\"broad\" checked", ROUTE);
     assertThat(amend(flight, "speed=300 kt").broad()).isNotNull();
 
     assertThat(get(pathOf(flight) + "/exact")).contains("Give away the route of");
@@ -302,8 +324,7 @@ class FlightPagesTest {
     assertThat(pointsOf(amend(flight, "levels=FL420")))
         .isEqualTo(moved(flight, 2_000, Duration.ZERO));
 
-    nextAddress(send(get(pathOf(flight) + "/repeat"), "label=PATH2"));
-    assertThat(pointsOf(flightNamed("PATH2"))).isEqualTo(moved(flight, 2_000, Duration.ofDays(1)));
+    assertThat(pointsOf(repeat(flight))).isEqualTo(moved(flight, 0, Duration.ofDays(1)));
   }
 
   @Test
@@ -319,12 +340,9 @@ class FlightPagesTest {
     assertThat(get(next))
         .contains("id=\"flight-" + flight.entity() + "\" class=\"past\" aria-current=\"true\"");
     assertThat(get("/flights")).doesNotContain("DAILY");
-    assertThat(visible(get(pathOf(flight))))
-        .contains("Repeat tomorrow")
-        .doesNotContain("<form", "/amend");
+    assertThat(visible(get(pathOf(flight)))).contains(">Repeat<").doesNotContain("<form", "/amend");
 
-    nextAddress(send(get(pathOf(flight) + "/repeat"), "label=AGAIN"));
-    var copy = flightNamed("AGAIN").volumes().getFirst();
+    var copy = repeat(flight).volumes().getFirst();
     assertThat(copy.start()).isEqualTo(start.plus(Duration.ofDays(1)));
     assertThat(copy)
         .usingRecursiveComparison()

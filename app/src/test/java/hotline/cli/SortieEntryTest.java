@@ -108,7 +108,7 @@ class SortieEntryTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"exact", "broad"})
-  void rowsSurviveAMoveAnAmendmentAndARepetition(String disclosure) {
+  void rowsSurviveAMoveAndAnAmendment(String disclosure) {
     declare("/notices/new", "label=ROWS&when=+30&disclosure=" + disclosure + "&" + ROWS);
     assertThat(textOf("ROWS")).isEqualTo(TEXT);
     String page = "/notices/" + flight("ROWS").entity();
@@ -116,8 +116,7 @@ class SortieEntryTest {
         .contains("LSMP → Thun → Chur (stay 40 min) → LSMP", "FL180–FL220", "Stay at Chur");
 
     execute(new NoticeRequest.Shift(flight("ROWS").entity(), 1_000L, 180L, null));
-    declare(page + "/repeat", "label=AGAIN");
-    assertThat(textOf("AGAIN")).isEqualTo(RAISED);
+    assertThat(textOf("ROWS")).isEqualTo(RAISED);
 
     execute(new NoticeRequest.ChangeState(flight("ROWS").entity(), NoticeStatus.ACTIVATED, 2));
     declare(page + "/amend", "label=RENAMED");
@@ -132,10 +131,8 @@ class SortieEntryTest {
                 .replace("300 kt", "300 kt, margin 3 min"));
     assertThat(north.guidance().pilotInstructions().toString())
         .contains("FL230, FL210, FL190-FL210, FL230");
-    for (String label : List.of("AGAIN", "RENAMED")) {
-      FlightViews.Notice flight = flight(label);
-      execute(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ENDED, flight.version()));
-    }
+    FlightViews.Notice flight = flight("RENAMED");
+    execute(new NoticeRequest.ChangeState(flight.entity(), NoticeStatus.ENDED, flight.version()));
   }
 
   @Test

@@ -50,6 +50,7 @@ final class CommandOverview {
         conflict     Lists and resolves conflicts between flights.
         arrangement  Agrees with another party how two flights pass.
         point        Manages this party's own named points.
+        report       Shows or saves the report of a day.
         stick        Carries statements on a removable medium.
 
       Follow live traffic:

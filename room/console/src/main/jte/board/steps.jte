@@ -15,5 +15,5 @@
     @endif
   @endif
   @if(!row.flight().hasEnded())@template.notice.end(page, row.flight(), "btn quiet")@endif
-  @if(over && NoticePage.canRepeat(page, row.flight()))<a class="btn quiet" href="/notices/${notice.entity()}/repeat">${page.text("flight.repeat")}</a>@endif
+  @if(over && NoticePage.canRepeat(page, row.flight()))<a class="btn quiet" href="${hotline.console.report.ReportPage.repeatUrl(notice.entity(), row.flight().start())}">${page.text("flight.repeat")}</a>@endif
 @endif

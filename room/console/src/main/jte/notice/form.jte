@@ -1,4 +1,4 @@
-<%-- Declares, amends or repeats a flight. "typed" has the values to show. "kept" is the flight whose
+<%-- Declares or amends a flight. "typed" has the values to show. "kept" is the flight whose
      parts are kept while "where" is empty. --%>
 @import hotline.console.notice.BroadText
 @import hotline.console.present.FlightText
@@ -33,7 +33,6 @@
     @else
       @template.part.refused(page, LineAction.DECLARE, page.permissions())
     @endif
-    @if(!typed.formField("repeats").isEmpty())<input type="hidden" name="repeats" value="${typed.formField("repeats")}">@endif
     @if(amended != null)
       @if(choice != null)
         <p>${page.text("obstacle.filled", choice.words())} ${page.text("obstacle.unchecked")}</p>
@@ -53,7 +52,7 @@
       @endfor
     @endif
     @template.part.hidden(form, "answers", typed.formField("answers"))
-    @if(amended == null && typed.formField("repeats").isEmpty() && !rows.isPresent())
+    @if(amended == null && !rows.isPresent())
       <p class="to-sortie"><a href="/notices/new?as=sortie">${page.text("sortie.to-rows")}</a></p>
     @endif
     @if(rows.isPresent())

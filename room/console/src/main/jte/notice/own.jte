@@ -47,7 +47,7 @@
     @endif
   @endif
   @if(NoticePage.canRepeat(page, flight))
-    <p data-key="repeat"><a class="btn" href="/notices/${notice.entity()}/repeat">${page.text("flight.repeat")}</a></p>
+    <p data-key="repeat"><a class="btn" href="${hotline.console.report.ReportPage.repeatUrl(notice.entity(), flight.start())}">${page.text("flight.repeat")}</a></p>
   @endif
 `)
 @if(!flight.hasEnded())

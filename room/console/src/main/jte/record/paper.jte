@@ -62,7 +62,7 @@
       @template.record.box(page.text("paper.levels"), levels, "FL ___ – FL ___")
       @template.record.box(page.text("paper.position"), message.map(MessagingViews.Message::place).map(place -> PlaceName.withCoordinates(page, place)),
         blank = "N / S __ ° __ . _ ′   E / W ___ ° __ . _ ′", css = "w12")
-      !{var words = message.map(each -> new MessageText(page, each).textWithoutDetailsNote());}
+      !{var words = message.map(each -> each.textWithoutDetailsNote());}
       !{gg.jte.Content marked = @`<span lang="${message.orElseThrow().language()}">${Format.userText(words.orElseThrow())}</span>`;}
       @template.record.box(page.text("paper.text"), words.map(_ -> marked),
         css = "w12 tall")

@@ -5,6 +5,7 @@ import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
+import hotline.api.query.ReportApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PointRequest;
 import hotline.api.view.BroadViews.FlightCounts;
@@ -78,66 +79,123 @@ abstract class ImportCommand extends NoticeTransferCommands {
               split = ",",
               description = "With --declare: also carry out the items with these numbers.")
           @Nullable List<Integer> ticked) {
-    if (ticked != null && !declare) {
-      throw node.usageError("--tick selects items to declare. Add --declare.");
-    }
+    requireDeclare(node, declare, ticked);
     List<String> settings = new ArrayList<>(mapping == null ? List.of() : mapping);
     if (horizon != null) {
       settings.add(ImportApi.HORIZON_SETTING_NAME + "=" + horizon);
     }
     byte[] bytes = node.readFile(file, ImportApi.IMPORT_BYTES_MAX);
     return node.withClient(line -> {
-      String id = line.imports().importFile(bytes).file();
-      ImportReview review = line.imports().reviewImport(new ImportQuery(id, settings, find, null));
-      if (remember) {
-        Reply saved = line.submit(new PointRequest.Remember(id, null));
-        if (!saved.done()) {
-          return node.printRefusal(saved.code(), saved.sentence().toString());
-        }
-        node.printUnlessJson(output -> output.printLine(saved.sentence().toString()));
+      var query = new ImportQuery(line.imports().importFile(bytes).file(), settings, find, null);
+      return review(node, line, query, remember, declare, ticked);
+    });
+  }
+
+  @Command(
+      description = {
+        "Lists copies of a day's flights on another date, as they were first planned.",
+        "It declares nothing without --declare."
+      },
+      footer = "hotline notice repeat --data north --day yesterday --on tomorrow --declare")
+  int repeat(
+      @Mixin NodeOptions node,
+      @Parameters(
+              paramLabel = "FLIGHT",
+              arity = "0..*",
+              description = "The call signs or references (default: the whole day).")
+          @Nullable List<String> flights,
+      @Option(
+              names = "--day",
+              paramLabel = "DAY",
+              defaultValue = "today",
+              description = "The day to copy: " + ReportCommand.DAY_FORMS + " (default: today).")
+          String day,
+      @Option(
+              names = "--on",
+              paramLabel = "DAY",
+              defaultValue = "tomorrow",
+              description = "The date of the copies (default: tomorrow).")
+          String on,
+      @Option(names = "--declare", description = "Declare the preselected copies.") boolean declare,
+      @Option(
+              names = "--tick",
+              paramLabel = "ITEM",
+              split = ",",
+              description = "With --declare: also declare the items with these numbers.")
+          @Nullable List<Integer> ticked) {
+    requireDeclare(node, declare, ticked);
+    return node.withClient(line -> {
+      String id = line.reports().repeatFlights(new ReportApi.RepeatQuery(day, on, flights)).file();
+      var query = new ImportQuery(id, null, null, null);
+      return review(node, line, query, /* remember= */ false, declare, ticked);
+    });
+  }
+
+  private static void requireDeclare(
+      NodeOptions node, boolean declare, @Nullable List<Integer> ticked) {
+    if (ticked != null && !declare) {
+      throw node.usageError("--tick selects items to declare. Add --declare.");
+    }
+  }
+
+  /** Prints the review of a file, declares its selected items, and returns the exit code. */
+  private static int review(
+      NodeOptions node,
+      LineClient line,
+      ImportQuery query,
+      boolean remember,
+      boolean declare,
+      @Nullable List<Integer> ticked) {
+    String id = query.file();
+    ImportReview review = line.imports().reviewImport(query);
+    if (remember) {
+      Reply saved = line.submit(new PointRequest.Remember(id, null));
+      if (!saved.done()) {
+        return node.printRefusal(saved.code(), saved.sentence().toString());
       }
-      List<ImportItem> items = new ArrayList<>(review.items());
-      AtomicInteger reviewed = new AtomicInteger(items.size());
-      try (ProgressTicker _ =
-          node.showProgress(() -> "Reviewing the file: " + reviewed + " items done.")) {
-        while (review.next() != null) {
-          review = line.imports().reviewImport(new ImportQuery(id, null, find, review.next()));
-          items.addAll(review.items());
-          reviewed.set(items.size());
-        }
+      node.printUnlessJson(output -> output.printLine(saved.sentence().toString()));
+    }
+    List<ImportItem> items = new ArrayList<>(review.items());
+    AtomicInteger reviewed = new AtomicInteger(items.size());
+    try (ProgressTicker _ =
+        node.showProgress(() -> "Reviewing the file: " + reviewed + " items done.")) {
+      while (review.next() != null) {
+        review =
+            line.imports().reviewImport(new ImportQuery(id, null, query.find(), review.next()));
+        items.addAll(review.items());
+        reviewed.set(items.size());
       }
-      if (review.spreadsheet() != null) {
-        List<String> keys = selectKeys(node, items, ticked == null ? List.of() : ticked);
-        boolean isAnswered = review.spreadsheet().questions().isEmpty();
-        List<ImportItem> selected =
-            items.stream().filter(item -> keys.contains(item.key())).toList();
-        List<Reply> replies = declare && isAnswered ? declareRows(node, line, id, keys) : List.of();
-        node.print(
-            new SpreadsheetResult(
-                "/notices/import?id=" + id, review.mapping(), items, review.spreadsheet(), replies),
-            (output, result) -> printRows(output, result, selected));
-        boolean isLeftOut =
-            declare
-                && items.stream()
-                    .anyMatch(item -> item.declare() != null && !keys.contains(item.key()));
-        return isAnswered
-                && !isLeftOut
-                && replies.stream().allMatch(Reply::done)
-                && items.stream().allMatch(item -> item.faults().isEmpty())
-            ? ExitCode.SUCCESS
-            : ExitCode.REFUSED;
-      }
-      if (declare) {
-        throw node.usageError(
-            "--declare works only for spreadsheets and flight plans. Declare on the web page.");
-      }
+    }
+    if (review.spreadsheet() != null) {
+      List<String> keys = selectKeys(node, items, ticked == null ? List.of() : ticked);
+      boolean isAnswered = review.spreadsheet().questions().isEmpty();
+      List<ImportItem> selected = items.stream().filter(item -> keys.contains(item.key())).toList();
+      List<Reply> replies = declare && isAnswered ? declareRows(node, line, id, keys) : List.of();
       node.print(
-          new ImportResult("/notices/import?id=" + id, review.mapping(), items),
-          ImportCommand::printItems);
-      return items.stream().allMatch(item -> item.setAside() || item.faults().isEmpty())
+          new SpreadsheetResult(
+              "/notices/import?id=" + id, review.mapping(), items, review.spreadsheet(), replies),
+          (output, result) -> printRows(output, result, selected));
+      boolean isLeftOut =
+          declare
+              && items.stream()
+                  .anyMatch(item -> item.declare() != null && !keys.contains(item.key()));
+      return isAnswered
+              && !isLeftOut
+              && replies.stream().allMatch(Reply::done)
+              && items.stream().allMatch(item -> item.faults().isEmpty())
           ? ExitCode.SUCCESS
           : ExitCode.REFUSED;
-    });
+    }
+    if (declare) {
+      throw node.usageError(
+          "--declare works only for spreadsheets and flight plans. Declare on the web page.");
+    }
+    node.print(
+        new ImportResult("/notices/import?id=" + id, review.mapping(), items),
+        ImportCommand::printItems);
+    return items.stream().allMatch(item -> item.setAside() || item.faults().isEmpty())
+        ? ExitCode.SUCCESS
+        : ExitCode.REFUSED;
   }
 
   @Command(

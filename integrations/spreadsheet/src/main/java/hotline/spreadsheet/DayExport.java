@@ -1,9 +1,12 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.typed.InputReader;
+import hotline.api.report.ReportTables;
+import hotline.api.view.DayReportViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PlanViews;
 import hotline.api.view.UrgentProfile;
+import hotline.text.Language;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,13 +18,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes XLSX workbooks: the empty template of a day plan, and the export of a party's flights.
- * Every cell is written as a string, so that no text can be evaluated as a formula.
+ * Writes XLSX workbooks: the empty template of a day plan, the export of a party's flights, and the
+ * report of a day. Every cell is written as a string, so that no text can be evaluated as a
+ * formula.
  */
 public final class DayExport {
   private static final String FLIGHT_HEADINGS =
@@ -37,7 +42,41 @@ public final class DayExport {
     return write(List.of(new Sheet("Flights", FLIGHT_HEADINGS, List.of())));
   }
 
-  private record Sheet(String name, String headings, List<List<String>> rows) {}
+  private record Sheet(String name, List<String> headings, List<List<String>> rows) {
+    Sheet(String name, String headings, List<List<String>> rows) {
+      this(name, List.of(headings.split(",", -1)), rows);
+    }
+
+    int widthOf(int column) {
+      int longest =
+          rows.stream()
+              .mapToInt(row -> column < row.size() ? row.get(column).length() : 0)
+              .max()
+              .orElse(0);
+      return Math.clamp(longest + 2, 16, 100);
+    }
+  }
+
+  /** Returns a workbook with the summary of a report, and a sheet for each of its tables. */
+  public static byte[] report(DayReportViews.DayReport report) {
+    var words = new ReportTables(report);
+    List<List<String>> summary =
+        Stream.of(List.of(words.describeOrigin()), words.summary(), report.gaps())
+            .flatMap(List::stream)
+            .map(each -> List.of(each.toString()))
+            .toList();
+    List<Sheet> sheets = new ArrayList<>(List.of(new Sheet("Summary", report.day(), summary)));
+    for (ReportTables.ReportTable each : words.tables()) {
+      sheets.add(
+          new Sheet(
+              each.title().toString(),
+              each.columns(Language.ENGLISH),
+              each.rows().stream()
+                  .map(row -> row.stream().map(Object::toString).toList())
+                  .toList()));
+    }
+    return write(sheets);
+  }
 
   /**
    * Returns a workbook that lists flights, their changes of level or time, and their open
@@ -138,11 +177,10 @@ public final class DayExport {
     try (Workbook workbook = new Workbook(bytes, "Hotline", "1.0")) {
       for (Sheet sheet : sheets) {
         Worksheet cells = workbook.newWorksheet(sheet.name());
-        String[] headings = sheet.headings().split(",", -1);
-        for (int column = 0; column < headings.length; column++) {
-          cells.value(0, column, headings[column]);
+        for (int column = 0; column < sheet.headings().size(); column++) {
+          cells.value(0, column, sheet.headings().get(column));
           cells.style(0, column).bold().set();
-          cells.width(column, 16);
+          cells.width(column, sheet.widthOf(column));
         }
         for (int row = 0; row < sheet.rows().size(); row++) {
           List<String> values = sheet.rows().get(row);

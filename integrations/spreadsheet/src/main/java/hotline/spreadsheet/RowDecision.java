@@ -37,6 +37,9 @@ public final class RowDecision {
   /** The further aircraft of a formation, or null if the file names none. */
   @Nullable List<String> members;
 
+  /** The request for a new flight, if it says more than the row; otherwise null. */
+  NoticeRequest.@Nullable Declare prepared;
+
   /** The cells of a sheet's row, or null if the decision has another source. */
   @Nullable RowCells cells;
 
@@ -232,8 +235,8 @@ public final class RowDecision {
     return switch (change()) {
       case NEW ->
           Optional.ofNullable(row)
-              .map(each ->
-                  each.toRequest(input, null).toBuilder().broad(broad).members(members).build());
+              .map(each -> prepared == null ? each.toRequest(input, null) : prepared)
+              .map(each -> each.toBuilder().broad(broad).members(members).build());
       case CHANGED ->
           Optional.ofNullable(row)
               .map(each ->

@@ -1,5 +1,7 @@
 package hotline.spreadsheet;
 
+import hotline.api.input.SortieSetting;
+import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.DisplayedImport;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
@@ -7,6 +9,7 @@ import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +35,32 @@ public final class SortieReview {
   private final List<RowDecision> decisions;
 
   public SortieReview(SortieList file, SpreadsheetReview.Environment line) {
+    this(
+        file,
+        line,
+        new SortieMatcher(line.flights(), line.input(), file.isBroad()).decide(file.items()));
+  }
+
+  private SortieReview(
+      SortieList file, SpreadsheetReview.Environment line, List<RowDecision> decisions) {
     this.file = file;
     this.line = line;
-    decisions =
-        new SortieMatcher(line.flights(), line.input(), file.isBroad()).decide(file.items());
+    this.decisions = decisions;
+  }
+
+  /** Reviews the copies of repeated flights. Their only setting makes them all broad. */
+  public static SortieReview ofCopies(
+      List<FlightCopy> copies, Map<String, String> settings, SpreadsheetReview.Environment line) {
+    String name = ImportApi.DISCLOSURE_SETTING_NAME;
+    var file =
+        new SortieList(
+            SortieSetting.COPIES_FORMAT,
+            List.of(),
+            List.of(new ImportSetting(name, settings.getOrDefault(name, ""), List.of())),
+            List.of(),
+            List.of(Sentence.of("repeat.note")),
+            ImportQuery.isBroad(settings));
+    return new SortieReview(file, line, FlightCopy.decide(copies, line, file.isBroad()));
   }
 
   /** Returns a decision for each item of the file. */

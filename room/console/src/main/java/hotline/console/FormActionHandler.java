@@ -176,9 +176,8 @@ final class FormActionHandler {
       return ImportActions.declareRows(api, form);
     }
     if (request instanceof NoticeRequest.Declare notice && !form.formField("do").isEmpty()) {
-      String newFlightPage = page.endsWith("/repeat") ? page : "/notices/new";
       String shown =
-          notice.entity() == null ? newFlightPage : "/notices/" + notice.entity() + "/amend";
+          notice.entity() == null ? "/notices/new" : "/notices/" + notice.entity() + "/amend";
       return new FormResponse(FormResult.preview(Sentence.of("notice.form.checked")), shown);
     }
     if (request instanceof TrafficRequest.FlownBy aircraft && !form.formField("was").isEmpty()) {

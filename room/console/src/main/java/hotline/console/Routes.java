@@ -40,6 +40,7 @@ import hotline.console.page.Template;
 import hotline.console.page.TrialPages;
 import hotline.console.present.FlightText;
 import hotline.console.record.OfflineTransferPage;
+import hotline.console.report.ReportPage;
 import hotline.console.sideview.SideView;
 import hotline.console.start.FirstSteps;
 import hotline.console.traffic.BoundaryLinks;
@@ -81,7 +82,7 @@ final class Routes {
 
   /** The second path segments that are keywords rather than ids. */
   private static final Set<String> RESERVED_PATH_SEGMENTS =
-      Set.of("new", "import", "draft", "flood", "card");
+      Set.of("new", "import", "draft", "flood", "card", "repeat");
 
   private static final String JSON_MEDIA_TYPE = "application/json";
 
@@ -161,6 +162,7 @@ final class Routes {
           new RouteResult.Download(
               EncounterViews.CSV_MEDIA_TYPE, page.api().points().exportPoints());
       case EncounterPage.CSV_PATH -> EncounterPage.export(page);
+      case ReportPage.WORKBOOK_PATH -> ReportPage.export(page);
       case "/notices/new" -> noticeFormPage(null);
       case KeepOutForm.PATH -> keepOutFormPage(null);
 
@@ -187,8 +189,6 @@ final class Routes {
               .map(it -> it.state() == NoticeStatus.ENDED ? noticePage(it) : noticeFormPage(it));
       case "/notices/*/exact" ->
           view.notices().notice(id).filter(FlightViews.Notice::own).map(this::exactPage);
-      case "/notices/*/repeat" ->
-          view.notices().notice(id).filter(FlightViews.Notice::own).map(this::repeatFormPage);
       case KeepOutForm.PATH + "/*" ->
           view.messages()
               .message(id)
@@ -319,12 +319,6 @@ final class Routes {
   private Page keepOutFormPage(MessagingViews.@Nullable Message changed) {
     Html title = page.text(changed == null ? "keep-out.form.open" : "keep-out.form.change-title");
     return new Page(title, "/messages", KeepOutForm.render(page, assets, changed))
-        .withFrameSettings(Frame::withDrawing);
-  }
-
-  private Page repeatFormPage(FlightViews.Notice repeated) {
-    Html title = page.text("flight.repeat.title", FlightText.nameOf(repeated));
-    return new Page(title, "", NoticeForm.renderRepeat(page, assets, repeated))
         .withFrameSettings(Frame::withDrawing);
   }
 

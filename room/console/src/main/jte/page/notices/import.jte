@@ -43,6 +43,7 @@
     <p class="row">
       <a class="btn" href="/notices/import/template.xlsx" download>${page.text("spreadsheet.template")}</a>
       <a class="btn" href="/notices/import/flights.xlsx" download>${page.text("spreadsheet.export")}</a>
+      <a class="btn" href="/report/repeat">${page.text("report.repeat.title")}</a>
     </p>
   `)
 </main>

@@ -19,6 +19,7 @@ import hotline.api.query.PhraseReviewApi;
 import hotline.api.query.PlanApi;
 import hotline.api.query.PointApi;
 import hotline.api.query.ProximityApi;
+import hotline.api.query.ReportApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TodoApi;
 import hotline.api.query.TrafficApi;
@@ -310,6 +311,11 @@ public abstract class FakeFeatures
   @Override
   public OfflineTransferApi offlineTransfer() {
     return requireRecordOpen();
+  }
+
+  @Override
+  public ReportApi reports() {
+    return new FakeReports();
   }
 
   @Override

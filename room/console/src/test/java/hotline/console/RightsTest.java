@@ -100,6 +100,8 @@ class RightsTest {
           "/keep-out",
           "/traffic",
           "/encounters",
+          "/report",
+          "/report/repeat",
           "/incidents",
           "/incidents/I-KQWM",
           "/group",

@@ -62,6 +62,13 @@ public final class ConflictJournal implements Closeable {
   static final String CREATE_INDEX_SQL =
       "CREATE INDEX IF NOT EXISTS conflict_known_by_time ON conflict_known (at_us)";
 
+  static final String CREATE_FLIGHT_INDEX_SQL =
+      "CREATE INDEX IF NOT EXISTS conflict_known_by_flight ON conflict_known (own)";
+
+  private static final String STATE_COLUMNS_SQL =
+      "SELECT own, own_version, own_index, other, other_version, other_index, other_party,"
+          + " known, why, was, gone, minima, margins_only";
+
   private static final Logger LOG = LoggerFactory.getLogger(ConflictJournal.class);
   private static final Duration WRITE_BATCH_INTERVAL = Duration.ofMillis(200);
   private static final Duration WRITER_IDLE_INTERVAL = Duration.ofMinutes(1);
@@ -177,11 +184,22 @@ public final class ConflictJournal implements Closeable {
   public List<PairState> readPairStatesAt(Instant at) throws IOException {
     writePendingRows();
     return database.read(
-        "SELECT own, own_version, own_index, other, other_version, other_index, other_party,"
-            + " known, why, was, gone, minima, margins_only, MAX(id) FROM conflict_known"
+        STATE_COLUMNS_SQL
+            + ", MAX(id) FROM conflict_known"
             + " LEFT JOIN conflict_minima ON known_id = id WHERE at_us <= ? GROUP BY own, other",
         ConflictJournal::readPairState,
         Micros.fromInstant(at));
+  }
+
+  /** Returns every state that the pairs of one of this party's flights have had, oldest first. */
+  public List<PairState> readHistoryOf(EntityId own) throws IOException {
+    writePendingRows();
+    return database.read(
+        STATE_COLUMNS_SQL
+            + " FROM conflict_known LEFT JOIN conflict_minima ON known_id = id"
+            + " WHERE own = ? ORDER BY id",
+        ConflictJournal::readPairState,
+        (Object) own.bytes());
   }
 
   private static PairState readPairState(ResultSet row) throws SQLException {

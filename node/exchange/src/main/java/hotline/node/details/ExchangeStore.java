@@ -52,7 +52,8 @@ public final class ExchangeStore {
           GivenVolumeIndex.CREATE_INDEX_SQL,
           ConflictJournal.CREATE_TABLE_SQL,
           ConflictJournal.CREATE_MINIMA_TABLE_SQL,
-          ConflictJournal.CREATE_INDEX_SQL);
+          ConflictJournal.CREATE_INDEX_SQL,
+          ConflictJournal.CREATE_FLIGHT_INDEX_SQL);
 
   public static final List<String> SCHEMA_SQL =
       Stream.of(

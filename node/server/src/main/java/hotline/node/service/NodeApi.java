@@ -33,6 +33,7 @@ import hotline.api.query.PositionApi;
 import hotline.api.query.PrivateStateApi;
 import hotline.api.query.ProgressApi;
 import hotline.api.query.ProximityApi;
+import hotline.api.query.ReportApi;
 import hotline.api.query.TakeOffApi;
 import hotline.api.query.TermsSheetApi;
 import hotline.api.query.TodoApi;
@@ -264,7 +265,7 @@ public final class NodeApi implements LineApi {
 
   @Override
   public Past viewAsOf(Instant at) {
-    return requireRequestService().pastViewAt(at);
+    return requireRequestService().pastViews.viewAt(at);
   }
 
   @Override
@@ -455,6 +456,11 @@ public final class NodeApi implements LineApi {
   @Override
   public ImportApi imports() {
     return requireRequestService().imports;
+  }
+
+  @Override
+  public ReportApi reports() {
+    return requireRequestService().reports;
   }
 
   @Override

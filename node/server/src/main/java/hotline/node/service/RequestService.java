@@ -1,7 +1,6 @@
 package hotline.node.service;
 
 import hotline.api.Reply;
-import hotline.api.query.Past;
 import hotline.api.request.AlertRequest;
 import hotline.api.request.ArrangementRequest;
 import hotline.api.request.BoundaryRequest;
@@ -86,6 +85,7 @@ import hotline.node.service.plan.PlanService;
 import hotline.node.service.plan.TakeOffService;
 import hotline.node.service.points.PointService;
 import hotline.node.service.record.OfflineTransferService;
+import hotline.node.service.report.ReportService;
 import hotline.node.service.status.UnrecordedStatementService;
 import hotline.node.service.terms.TermsSheetService;
 import hotline.node.service.traffic.ConformanceService;
@@ -96,14 +96,9 @@ import hotline.node.service.upkeep.PrivateStateService;
 import hotline.node.watch.conformance.FlightPublisher;
 import hotline.node.watch.encounter.EncounterService;
 import hotline.node.watch.feed.LiveTraffic;
-import hotline.safetynet.danger.DangerRegister;
-import hotline.safetynet.picture.TrafficPicture;
 import java.io.Closeable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -117,10 +112,6 @@ public final class RequestService implements Closeable {
 
   private final ServiceContext context;
   private final MessageService messages;
-  private final DetailExchange detailExchange;
-  private final PrivateStore store;
-  private final NoticeFollowUp noticeFollowUp;
-  private final PastStates pastStates;
   private final TrafficRecorder trafficRecorder;
   private final WatchServices watch;
   private final FlightPublisher publisher;
@@ -132,6 +123,7 @@ public final class RequestService implements Closeable {
 
   final RunningRequests runningRequests = new RunningRequests();
   final RecordServices services;
+  final PastViews pastViews;
   final PendingReplies pendingReplies;
   final LineSummaryService lineSummary;
   final PlanningService planning;
@@ -163,6 +155,7 @@ public final class RequestService implements Closeable {
   final ConformanceService.Storage identifierStorage;
   final BoundaryService.RecordParts boundaryParts;
   final EncounterService encounters;
+  final ReportService reports;
   final OfflineTransferService offlineTransfer;
   final UnrecordedStatementService unrecordedStatements;
 
@@ -183,7 +176,7 @@ public final class RequestService implements Closeable {
       SettledClock settledClock,
       SecureRandom random) {
     this.context = context;
-    pastStates = new PastStates(context.record());
+    var pastStates = new PastStates(context.record());
     services =
         new RecordServices(
             context,
@@ -195,9 +188,9 @@ public final class RequestService implements Closeable {
             watch.live::picture,
             watch.live.net().dangers());
     pendingReplies = new PendingReplies(context, services.recordService);
-    this.detailExchange = detailExchange;
-    this.store = store;
-    this.noticeFollowUp = noticeFollowUp;
+    pastViews =
+        new PastViews(
+            context, services, detailExchange, store, noticeFollowUp, pastStates, trafficRecorder);
     runningTasks = noticeFollowUp.runningTasks();
     this.trafficRecorder = trafficRecorder;
     this.watch = watch;
@@ -373,6 +366,14 @@ public final class RequestService implements Closeable {
     encounters =
         new EncounterService(
             context.clock(), watch.dangers::encounters, trafficRecorder::oldestSnapshotTime);
+    reports =
+        new ReportService(
+            context,
+            pastViews::reportSourcesAt,
+            store,
+            noticeFollowUp.conflictJournal(),
+            encounters,
+            imports);
     this.offlineTransfer = offlineTransfer;
     this.unrecordedStatements = unrecordedStatements;
   }
@@ -494,32 +495,6 @@ public final class RequestService implements Closeable {
       case RecordRequest.Sequencer(boolean running) ->
           services.recordService.setSequencerRunning(running);
     };
-  }
-
-  Past pastViewAt(Instant at) {
-    Instant now = context.clock().instant();
-    Instant instant = at.isAfter(now) ? now : at;
-    try {
-      ServiceContext past = context.at(instant, pastStates);
-      var pastConflictTracker =
-          noticeFollowUp
-              .conflictTracker()
-              .withPastState(noticeFollowUp.conflictJournal().readPairStatesAt(instant));
-      var pastServices =
-          new RecordServices(
-              past,
-              services.messageViews.urgent(),
-              detailExchange,
-              store,
-              pastConflictTracker,
-              pastStates,
-              () -> TrafficPicture.EMPTY,
-              new DangerRegister(() -> {}));
-      return new PastService(
-          past, past.record(), past.urgent(), instant, pastServices, trafficRecorder);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the state at the requested time", e);
-    }
   }
 
   @Override

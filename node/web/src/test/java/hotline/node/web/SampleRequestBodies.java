@@ -171,6 +171,7 @@ final class SampleRequestBodies {
           Map.entry("post-points-remove", "{\"name\": \"WIL\"}"),
           Map.entry("post-points-load", "file"),
           Map.entry("post-import-review", "{\"file\": \"00\"}"),
+          Map.entry("post-import-repeat", "{\"day\": \"today\", \"on\": \"tomorrow\"}"),
           Map.entry("post-import-declare", "{\"file\": \"00\", \"keys\": [\"k\"]}"),
           Map.entry(
               "post-claims",

@@ -55,7 +55,7 @@ public enum PageAct {
    * Shows the items of an imported airspace file as draft notices, so that the user can review
    * them.
    */
-  REVIEW_IMPORT("import/review", Right.SPEAK),
+  REVIEW_IMPORT("import/review", Right.SPEAK, "import/repeat"),
   /** Imports an offline transfer file from another party's node. */
   STICK("stick", Right.SPEAK);
 

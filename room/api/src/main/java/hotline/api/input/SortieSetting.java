@@ -1,6 +1,7 @@
 package hotline.api.input;
 
 import hotline.text.Sentence;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,6 +30,10 @@ public enum SortieSetting {
 
   public static final String FLIGHT_PLAN_FORMAT = "ICAO";
   public static final String GPX_FORMAT = "GPX";
+
+  /** The format of the copies of repeated flights, which come from no file. */
+  public static final String COPIES_FORMAT = "COPIES";
+
   public static final int VALUE_LENGTH_MAX = 1_000;
 
   /** A subject is written in capitals, if its script has any. */
@@ -51,7 +56,7 @@ public enum SortieSetting {
 
   /** Returns whether the review of a format has these settings. */
   public static boolean appliesTo(String format) {
-    return format.equals(FLIGHT_PLAN_FORMAT) || format.equals(GPX_FORMAT);
+    return List.of(FLIGHT_PLAN_FORMAT, GPX_FORMAT, COPIES_FORMAT).contains(format);
   }
 
   /** Returns the setting that has a name, or empty if there is none. */

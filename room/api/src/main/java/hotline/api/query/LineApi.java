@@ -76,6 +76,8 @@ public interface LineApi
 
   ImportApi imports();
 
+  ReportApi reports();
+
   PointApi points();
 
   KeyApi partyKeys();

@@ -66,7 +66,16 @@ public final class MessagingViews {
       @Nullable Long index,
       SignedBy by,
       @Nullable Instant passed,
-      Understood understood) {}
+      Understood understood) {
+    /** Returns the signed text, without the note that links details to their STOP or DISTRESS. */
+    public @Nullable String textWithoutDetailsNote() {
+      String original = understood.detailsOf();
+      return text == null || original == null
+          ? text
+          : text.replaceFirst(
+              " ?\\(Details of our (?:STOP|DISTRESS) \\[" + original + "]\\.\\)", "");
+    }
+  }
 
   /**
    * One party's answer to a message or an offer. {@code word} is the standard response, such as

@@ -365,17 +365,8 @@ public record MessageText(PageContext page, MessagingViews.Message message) {
    * a message as part of a call, or as the details of an earlier message, are omitted.
    */
   public String freeText() {
-    String text = isCallSignal() ? "" : Objects.toString(textWithoutDetailsNote(), "");
+    String text = isCallSignal() ? "" : Objects.toString(message.textWithoutDetailsNote(), "");
     return isCallSummary() ? CallViews.summaryWords(text) : text;
-  }
-
-  /** Returns the signed text, without the note that links details to their STOP or DISTRESS. */
-  public @Nullable String textWithoutDetailsNote() {
-    String text = message.text();
-    String original = message.understood().detailsOf();
-    return text == null || original == null
-        ? text
-        : text.replaceFirst(" ?\\(Details of our (?:STOP|DISTRESS) \\[" + original + "]\\.\\)", "");
   }
 
   /** Returns the free text on one line. Only this party's own text is shortened. */

@@ -22,13 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flight that a form amends or repeats. It supplies the form's initial values, and everything
- * that the officer does not change.
+ * The flight that a form amends. It supplies the form's initial values, and everything that the
+ * officer does not change.
  *
  * <p>A route or a single area is declared again from its text. Any other flight consists of parts:
  * its field "where" stays empty, and its volumes are moved as a whole.
@@ -59,10 +57,8 @@ final class BaseFlight {
 
   /** Returns the flight that a form names, if this node has its volumes. */
   static Optional<BaseFlight> namedBy(LineApi api, Pages.Request form) {
-    return Stream.of("entity", "repeats")
-        .map(form::formField)
+    return Optional.of(form.formField("entity"))
         .filter(id -> !id.isBlank())
-        .findFirst()
         .flatMap(id -> api.notices().notice(id))
         .filter(notice -> notice.own() && !notice.flownVolumes().isEmpty())
         .map(notice -> new BaseFlight(api, notice));
@@ -92,25 +88,19 @@ final class BaseFlight {
     return new FlightParts(notice.flownVolumes());
   }
 
-  /** Returns the form's fields for the flight, with its times moved by {@code later}. */
-  Map<String, List<String>> fields(Duration later) {
+  /** Returns the form's fields for the flight. */
+  Map<String, List<String>> fields() {
     Map<String, List<String>> fields = new HashMap<>();
     fields.put("label", List.of(Objects.requireNonNullElse(notice.label(), "")));
-    // The number of a track does not identify the same aircraft on another day.
-    fields.put(
-        "members",
-        List.of(
-            members.stream()
-                .filter(name -> later.isZero() || !name.contains("/"))
-                .collect(Collectors.joining(", "))));
+    fields.put("members", List.of(String.join(", ", members)));
     fields.put("category", List.of(notice.category()));
     fields.put("release", notice.release());
     fields.put("disclosure", List.of(BroadText.choice(isBroad)));
-    AIRSPACE_FIELDS.forEach(name -> fields.put(name, List.of(airspaceField(name, later))));
+    AIRSPACE_FIELDS.forEach(name -> fields.put(name, List.of(airspaceField(name))));
     return fields;
   }
 
-  private String airspaceField(String name, Duration later) {
+  private String airspaceField(String name) {
     if (notice.flownVolumes().isEmpty()) {
       return "";
     }
@@ -118,7 +108,7 @@ final class BaseFlight {
       // The text has the levels and the speeds, from which the arrival follows.
       return switch (name) {
         case "where" -> entered.where();
-        case "when" -> FieldReader.formatShortTime(start().plus(later));
+        case "when" -> FieldReader.formatShortTime(start());
         default -> "";
       };
     }
@@ -127,10 +117,10 @@ final class BaseFlight {
       case "levels" -> String.join(" – ", entered == null ? parts().levels() : entered.levels());
       case "when" ->
           new TypedRange(
-                  FieldReader.formatShortTime(start().plus(later)),
+                  FieldReader.formatShortTime(start()),
                   entered == null || consistsOfParts() || entered.speed() != null
                       ? ""
-                      : FieldReader.formatShortTime(entered.end().plus(later)))
+                      : FieldReader.formatShortTime(entered.end()))
               .format();
       default -> entered == null ? "" : Objects.requireNonNullElse(entered.speed(), "");
     };
@@ -141,7 +131,7 @@ final class BaseFlight {
     List<String> typed = TypedText.nonBlankLines(form.formField(name));
     boolean isOmitted =
         typed.isEmpty() && (!name.equals("speed") || form.formField("when").isBlank());
-    return !isOmitted && !typed.equals(TypedText.nonBlankLines(airspaceField(name, Duration.ZERO)));
+    return !isOmitted && !typed.equals(TypedText.nonBlankLines(airspaceField(name)));
   }
 
   /**
@@ -170,8 +160,7 @@ final class BaseFlight {
     }
     Map<String, List<String>> fields = new HashMap<>();
     for (String name : AIRSPACE_FIELDS) {
-      String value =
-          isChanged(form, name) ? form.formField(name) : airspaceField(name, Duration.ZERO);
+      String value = isChanged(form, name) ? form.formField(name) : airspaceField(name);
       fields.put(name, List.of(value));
     }
     boolean hasSpeed = !Objects.requireNonNull(fields.get("speed")).getFirst().isBlank();
@@ -241,10 +230,7 @@ final class BaseFlight {
   }
 
   private TypedRange band(Pages.Request form) {
-    String levels =
-        isChanged(form, "levels")
-            ? form.formField("levels")
-            : airspaceField("levels", Duration.ZERO);
+    String levels = isChanged(form, "levels") ? form.formField("levels") : airspaceField("levels");
     return TypedRange.splitLevels(levels).requireBothEnds(Sentence.of("notice.form.two-levels"));
   }
 

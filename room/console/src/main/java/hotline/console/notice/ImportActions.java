@@ -5,15 +5,18 @@ import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.input.SortieSetting;
 import hotline.api.page.Pages;
+import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.LineApi;
+import hotline.api.query.ReportApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.PointRequest;
 import hotline.api.request.Request;
 import hotline.api.view.SpreadsheetViews;
 import hotline.console.page.FormResponse;
 import hotline.console.page.FormResult;
+import hotline.console.report.ReportPage;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.nio.charset.StandardCharsets;
@@ -32,12 +35,13 @@ public final class ImportActions {
 
   private ImportActions() {}
 
-  /** Reads a file, changes its mapping, or declares some of its items. */
+  /** Reads a file or repeats flights, changes the mapping, or declares some of the items. */
   public static FormResponse handleForm(LineApi api, Pages.Request form) {
     try {
       return switch (form.formField("do")) {
         case "map" -> new FormResponse(changeMapping(api, form), PAGE_PATH);
         case "declare" -> declareSelectedItems(api, form);
+        case "repeat" -> repeatFlights(api, form);
         default -> new FormResponse(readUploadedFile(api, form), PAGE_PATH);
       };
     } catch (BadInput e) {
@@ -55,15 +59,26 @@ public final class ImportActions {
     if (file.length == 0) {
       return FormResult.refused(RefusalCodes.FILE_MISSING, Sentence.of("import.no-file"));
     }
+    return showing(api.imports().importFile(file));
+  }
+
+  private static FormResult showing(ImportApi.ImportedFile file) {
     FormResult read = FormResult.preview(Sentence.of("import.was-read"));
     return FormResult.of(
-        new Reply(
-            false,
-            Reply.State.REFUSED,
-            read.code(),
-            read.sentence(),
-            api.imports().importFile(file).file(),
-            null));
+        new Reply(false, Reply.State.REFUSED, read.code(), read.sentence(), file.file(), null));
+  }
+
+  /** Shows the review of the copies, or else the form again. */
+  private static FormResponse repeatFlights(LineApi api, Pages.Request form) {
+    var query =
+        new ReportApi.RepeatQuery(
+            form.formField("day"), form.formField("on"), form.form().get("flight"));
+    try {
+      return new FormResponse(showing(api.reports().repeatFlights(query)), PAGE_PATH);
+    } catch (BadInput e) {
+      return new FormResponse(
+          FormResult.refused(RefusalCodes.NOT_UNDERSTOOD, e.sentence()), ReportPage.REPEAT_PATH);
+    }
   }
 
   private static FormResult changeMapping(LineApi api, Pages.Request form) {

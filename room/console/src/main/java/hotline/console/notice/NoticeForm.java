@@ -27,7 +27,6 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The form that declares, amends or repeats a flight. */
+/** The form that declares or amends a flight. */
 public final class NoticeForm {
   /**
    * The editable fields. An amendment form also submits the original value of each as {@code
@@ -54,7 +53,7 @@ public final class NoticeForm {
           "disclosure");
 
   private static final List<String> HIDDEN_FIELDS =
-      List.of("entity", "version", "answers", "enteredLater", "repeats");
+      List.of("entity", "version", "answers", "enteredLater");
 
   private final LineApi api;
   private final @Nullable BaseFlight base;
@@ -62,7 +61,7 @@ public final class NoticeForm {
   /** The fields as the officer typed them. */
   private final Pages.Request typedForm;
 
-  /** The fields as they are read, completed from the flight that is amended or repeated. */
+  /** The fields as they are read, completed from the flight that is amended. */
   private final Pages.Request form;
 
   public NoticeForm(LineApi api, Pages.Request submitted) {
@@ -84,19 +83,6 @@ public final class NoticeForm {
   /** Renders the form for a new flight, or the one that amends {@code amended}. */
   public static Html render(
       PageContext context, Assets assets, FlightViews.@Nullable Notice amended) {
-    return render(context, assets, amended, null);
-  }
-
-  /** Renders the form for a new flight, filled in with a copy of a flight at its time tomorrow. */
-  public static Html renderRepeat(PageContext context, Assets assets, FlightViews.Notice repeated) {
-    return render(context, assets, null, repeated);
-  }
-
-  private static Html render(
-      PageContext context,
-      Assets assets,
-      FlightViews.@Nullable Notice amended,
-      FlightViews.@Nullable Notice repeated) {
     boolean redisplayed =
         context.isRedisplayingForm() && context.request().form().containsKey("category");
     Pages.Request submitted = redisplayed ? context.request() : context.request().withoutForm();
@@ -121,18 +107,10 @@ public final class NoticeForm {
                   context.api(), submitted.forPage(submitted.path(), fields, null), each))
           .ifPresent(fields::putAll);
     }
-    if (repeated != null && !redisplayed) {
-      BaseFlight original = new BaseFlight(context.api(), repeated);
-      fields.putAll(original.fields(delayUntilTomorrow(original.start(), context.now())));
-      fields.put("repeats", List.of(repeated.entity()));
-    }
     if (fieldLines(fields, "disclosure").isEmpty()) {
-      Optional<Boolean> isBroad =
-          repeated == null
-              ? IfRecordOpen.queryOrEmpty(
-                  () -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
-              : Optional.of(repeated.broad() != null);
-      isBroad.ifPresent(each -> fields.put("disclosure", List.of(BroadText.choice(each))));
+      IfRecordOpen.queryOrEmpty(
+              () -> Optional.of(context.api().noticePreviews().isBroadUnlessChosen(null)))
+          .ifPresent(each -> fields.put("disclosure", List.of(BroadText.choice(each))));
     }
     Map<String, List<String>> shownFields = new HashMap<>(new SortieRows(fields).matchingWhere());
     if (!redisplayed && amended == null && submitted.queryParameter("as").equals("sortie")) {
@@ -146,7 +124,7 @@ public final class NoticeForm {
         new HashMap<>(Map.of("page", context, "assets", assets, "typed", shown.typedForm));
     boolean checkPressed = redisplayed && submitted.formField("do").equals("check");
     parameters.put("verdict", shown.renderPreview(context, notes, checkPressed));
-    if (!redisplayed && amended == null && repeated == null) {
+    if (!redisplayed && amended == null) {
       // A new form has no errors yet. It only reads back the place that a link has filled in.
       notes.notesByField().keySet().removeIf(name -> suggested.isEmpty() || !name.equals("where"));
     }
@@ -165,20 +143,12 @@ public final class NoticeForm {
     return new Template("notice/form", parameters);
   }
 
-  /** Returns the whole days from a start to tomorrow, in UTC, but at least one. */
-  private static Duration delayUntilTomorrow(Instant start, Instant now) {
-    long days =
-        ChronoUnit.DAYS.between(
-            start.truncatedTo(ChronoUnit.DAYS), now.truncatedTo(ChronoUnit.DAYS));
-    return Duration.ofDays(Math.max(1, days + 1));
-  }
-
   /**
    * Sets each field that the officer has not changed to its value in the notice's newest version.
    */
   private static void mergeNewestVersion(
       Map<String, List<String>> fields, FlightViews.Notice notice, BaseFlight flight) {
-    Map<String, List<String>> newest = flight.fields(Duration.ZERO);
+    Map<String, List<String>> newest = flight.fields();
     for (String name : EDITABLE_FIELDS) {
       List<String> values = newest.getOrDefault(name, List.of());
       if (fieldLines(fields, name).equals(fieldLines(fields, "was-" + name))) {
@@ -275,7 +245,7 @@ public final class NoticeForm {
         TypedText.nullIfBlank(form.formField("speed")));
   }
 
-  /** Returns the volumes of the amended or repeated flight, if the form only moves them. */
+  /** Returns the volumes of the amended flight, if the form only moves them. */
   private Optional<List<NoticeRequest.Volume>> keptVolumes() {
     try {
       return Optional.ofNullable(base)

@@ -97,11 +97,9 @@ public final class NoticePage {
         || notice.state() == NoticeStatus.CONTINGENT;
   }
 
-  /** Returns whether a flight can be copied to tomorrow, which requires that it starts by today. */
+  /** Returns whether a flight can be copied to another date. */
   public static boolean canRepeat(PageContext page, FlightText flight) {
-    return page.permissions().allows(LineAction.DECLARE)
-        && !flight.notice().volumes().isEmpty()
-        && !flight.start().truncatedTo(ChronoUnit.DAYS).isAfter(page.now());
+    return page.permissions().allows(LineAction.DECLARE) && !flight.notice().volumes().isEmpty();
   }
 
   /**

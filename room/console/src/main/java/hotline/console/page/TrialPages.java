@@ -7,7 +7,7 @@ public final class TrialPages {
   private static final Pattern EXCLUDED_PATHS =
       Pattern.compile(
           "/(?:flights|plan|notices|keep-out|keepouts|messages|calls|third|paper|phrases|status|watch|ask|event"
-              + "|incidents|breaches|group|terms|record|keys|stick|start)(?:/.*)?");
+              + "|incidents|breaches|group|terms|record|keys|stick|start|report)(?:/.*)?");
 
   private TrialPages() {}
 

@@ -22,6 +22,7 @@ import hotline.node.service.common.LineArea;
 import hotline.node.service.common.ViewContext;
 import hotline.record.merkle.Merkle;
 import hotline.spreadsheet.DayExport;
+import hotline.spreadsheet.FlightCopy;
 import hotline.spreadsheet.Mapping;
 import hotline.spreadsheet.RowDecision;
 import hotline.spreadsheet.SheetReading;
@@ -72,7 +73,8 @@ public final class ImportService implements ImportApi {
   private static final int REVIEW_PAGE_HEAP_BYTES_MAX = 2 << 20;
 
   /**
-   * An airspace file, a spreadsheet or a planning program's file; exactly one is not null.
+   * An airspace file, a spreadsheet, a planning program's file or the copies of repeated flights;
+   * exactly one is not null.
    *
    * @param savedNames the settings that come from an earlier file, and were not given for this one
    */
@@ -80,14 +82,15 @@ public final class ImportService implements ImportApi {
       @Nullable AirspaceFile file,
       @Nullable Spreadsheet spreadsheet,
       @Nullable RouteFile routes,
+      @Nullable List<FlightCopy> copies,
       Map<String, String> settings,
       Set<String> savedNames) {
     CachedFile(@Nullable AirspaceFile file, @Nullable Spreadsheet spreadsheet) {
-      this(file, spreadsheet, null, Map.of(), Set.of());
+      this(file, spreadsheet, null, null, Map.of(), Set.of());
     }
 
     CachedFile(RouteFile routes) {
-      this(null, null, routes, Map.of(), Set.of());
+      this(null, null, routes, null, Map.of(), Set.of());
     }
 
     /** Returns whether the file lists the party's own flights, as a day plan does. */
@@ -95,8 +98,14 @@ public final class ImportService implements ImportApi {
       return file == null;
     }
 
+    /** Returns whether a {@link SortieReview} reviews the file. */
+    boolean listsSorties() {
+      return routes != null || copies != null;
+    }
+
     CachedFile withSettings(Map<String, String> changed, Set<String> saved) {
-      return new CachedFile(file, spreadsheet, routes, Map.copyOf(changed), Set.copyOf(saved));
+      return new CachedFile(
+          file, spreadsheet, routes, copies, Map.copyOf(changed), Set.copyOf(saved));
     }
 
     /** Returns this file with its new flights set to broad. */
@@ -114,6 +123,9 @@ public final class ImportService implements ImportApi {
     }
 
     long heapBytes() {
+      if (copies != null) {
+        return copies.stream().mapToLong(FlightCopy::estimatedHeapBytes).sum();
+      }
       if (routes != null) {
         return routes.estimatedHeapBytes();
       }
@@ -123,6 +135,9 @@ public final class ImportService implements ImportApi {
     }
 
     String mappingKey() {
+      if (copies != null) {
+        return SortieSetting.COPIES_FORMAT;
+      }
       String names =
           file != null
               ? file.formatName() + file.propertyNames()
@@ -196,6 +211,13 @@ public final class ImportService implements ImportApi {
     return new ImportedFile(id);
   }
 
+  /** Holds the copies of repeated flights like a file that has been read. */
+  public ImportedFile importCopies(List<FlightCopy> copies) {
+    String id = hashHex(copies.toString().getBytes(StandardCharsets.UTF_8));
+    cacheImportedFile(id, new CachedFile(null, null, null, copies, Map.of(), Set.of()));
+    return new ImportedFile(id);
+  }
+
   private static CachedFile parse(byte[] bytes) {
     Optional<RouteFile> routes = RouteFile.read(bytes, CACHED_FILES_HEAP_BYTES_MAX);
     if (routes.isPresent()) {
@@ -231,8 +253,8 @@ public final class ImportService implements ImportApi {
 
   /** Reviews a sheet. If all its rows say broad, a later sheet without that column stays broad. */
   private List<RowDecision> reviewForDeclaration(CachedFile opened) {
-    if (opened.routes() != null) {
-      return reviewSorties(opened, opened.routes()).decisions();
+    if (opened.listsSorties()) {
+      return reviewSorties(opened).decisions();
     }
     SpreadsheetReview review = reviewSpreadsheet(opened);
     if (review.saysOnlyBroad()) {
@@ -252,7 +274,12 @@ public final class ImportService implements ImportApi {
         context.clock().instant().truncatedTo(lifetime));
   }
 
-  private SortieReview reviewSorties(CachedFile opened, RouteFile routes) {
+  private SortieReview reviewSorties(CachedFile opened) {
+    if (opened.copies() != null) {
+      return SortieReview.ofCopies(opened.copies(), opened.settings(), flights.environment());
+    }
+
+    RouteFile routes = Objects.requireNonNull(opened.routes());
     ReadingKey key = keyOf(opened, routes.dependsOnClock() ? ChronoUnit.MINUTES : ChronoUnit.DAYS);
     SpreadsheetReview.Environment line = flights.environment();
     Map.Entry<ReadingKey, SortieList> reading = lastSorties;
@@ -282,8 +309,8 @@ public final class ImportService implements ImportApi {
   @Override
   public DisplayedImport displayImport(ImportQuery query) {
     CachedFile opened = applyMappingChanges(query);
-    if (opened.routes() != null) {
-      SortieReview review = reviewSorties(opened, opened.routes());
+    if (opened.listsSorties()) {
+      SortieReview review = reviewSorties(opened);
       return meetings.addToRows(review.display(query), review.decisions());
     }
     if (opened.spreadsheet() != null) {
@@ -336,8 +363,8 @@ public final class ImportService implements ImportApi {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     CachedFile opened = applyMappingChanges(query);
     AirspaceFile file = opened.file();
-    if (opened.routes() != null) {
-      return reviewSorties(opened, opened.routes()).page(query);
+    if (opened.listsSorties()) {
+      return reviewSorties(opened).page(query);
     }
     if (file == null) {
       return reviewSpreadsheet(opened).page(query);
@@ -425,7 +452,7 @@ public final class ImportService implements ImportApi {
       choosesDisclosure |= pair[0].strip().equals(DISCLOSURE_SETTING_NAME);
     }
     settings.values().removeIf(String::isBlank);
-    if (before.routes() != null && !settings.equals(before.settings())) {
+    if (before.listsSorties() && !settings.equals(before.settings())) {
       settings = SortieAnswers.normalise(settings, context.inputReader());
     } else if (before.spreadsheet() != null && !settings.equals(before.settings())) {
       settings = SortieAnswers.normalisePlaces(settings, context.inputReader());

@@ -331,6 +331,10 @@ class SecretLeakTest {
         paths.add(prefix + "/" + LocalDate.now(ZoneOffset.UTC));
         continue;
       }
+      if (prefix.endsWith("/report")) {
+        paths.add(template.replaceFirst("[{].*?[}]", "today"));
+        continue;
+      }
       if (prefix.endsWith("/floods")) {
         for (JsonNode flood : south.getJson("/line/v1/open-items").get("floods")) {
           paths.add(prefix + "/" + flood.get("key").asString());

@@ -60,12 +60,17 @@ public final class FlightHistory {
     this.record = record;
   }
 
-  public synchronized List<FlightEvent> find(Set<String> entities, Instant from, Instant to)
+  public List<FlightEvent> find(Set<String> entities, Instant from, Instant to) throws IOException {
+    long start = record.sizeAt(from) / BLOCK_ENTRIES * BLOCK_ENTRIES;
+    return find(
+        entities, start, Math.min(record.sizeAt(to), start + (long) BLOCKS_MAX * BLOCK_ENTRIES));
+  }
+
+  /** Returns the events of some flights in a range of entries, and the latest events of each. */
+  public synchronized List<FlightEvent> find(Set<String> entities, long start, long end)
       throws IOException {
     SortedMap<Long, FlightEvent> events = new TreeMap<>();
-    long start = record.sizeAt(from) / BLOCK_ENTRIES * BLOCK_ENTRIES;
-    long end = Math.min(record.sizeAt(to), start + (long) BLOCKS_MAX * BLOCK_ENTRIES);
-    for (long first = start; first < end; first += BLOCK_ENTRIES) {
+    for (long first = start - start % BLOCK_ENTRIES; first < end; first += BLOCK_ENTRIES) {
       readBlock(first).stream()
           .filter(event -> entities.contains(event.entity()))
           .forEach(event -> events.put(event.index(), event));

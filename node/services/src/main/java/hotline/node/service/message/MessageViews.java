@@ -7,7 +7,9 @@ import hotline.api.view.OpenItems;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.ArrangementLog;
+import hotline.line.message.LiftText;
 import hotline.node.base.DiskThread;
+import hotline.node.base.Micros;
 import hotline.node.message.KnownKeepOutLabels;
 import hotline.node.message.MessageFinder;
 import hotline.node.message.MessageGroups;
@@ -22,6 +24,7 @@ import hotline.record.statement.Lane;
 import hotline.record.statement.StatementId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +77,16 @@ public final class MessageViews implements NodeQueries.AlarmQueries {
     return StatementText.parseId(id)
         .flatMap(messageFinder::find)
         .map(each -> toLabelledViews(List.of(each)).getFirst());
+  }
+
+  /** Returns the retained STOP and DISTRESS messages that were signed before an instant. */
+  public List<MessagingViews.Message> stopsBefore(Instant end) {
+    return builder.toViews(
+        messageFinder
+            .findMatchingOrUnrecordedMessages(it -> LiftText.staysInEffectUntilLifted(it.kind()))
+            .filter(it -> LiftText.staysInEffectUntilLifted(it.body().kind()))
+            .filter(it -> it.signedAtUs() < Micros.fromInstant(end))
+            .toList());
   }
 
   /** Looks up the labels of keep-outs first, except for those whose alarm is sounding. */

@@ -33,7 +33,7 @@ final class ScopeTable {
       /pilot-instructions /disclosures/totals /disclosures/gap
       /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
-      /points /points/csv
+      /points /points/csv /report/* /report/*/workbook
       /messages /messages/* /messages/*/incident /messages/*/acknowledgements
       /keep-outs /todo /alarms /open-messages /open-items /floods/*
       /record/entries /record/entries/* /record/prove/* /unrecorded /unrecorded/*/statement

@@ -108,3 +108,7 @@ document.addEventListener("hotline:page", () => setTimeout(refreshSoon, PAUSE_MS
 window.addEventListener("pageshow", (event) => {
   if (event.persisted) location.reload();
 });
+
+document.addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.closest("[data-print]")) window.print();
+});

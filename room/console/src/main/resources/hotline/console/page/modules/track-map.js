@@ -89,7 +89,3 @@ class TrackMap extends HTMLElement {
 }
 
 customElements.define("track-map", TrackMap);
-
-document.addEventListener("click", ({ target }) => {
-  if (target instanceof Element && target.closest(".incident-head [data-print]")) window.print();
-});
