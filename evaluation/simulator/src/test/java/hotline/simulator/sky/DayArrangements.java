@@ -29,7 +29,7 @@ record DayArrangements(FlownDay day, String party) {
         .map(request -> DayPress.of("Propose " + request.separation(), flight, request));
   }
 
-  private static ArrangementRequest.Propose proposal(Conflict conflict, ArrangementDraft draft) {
+  static ArrangementRequest.Propose proposal(Conflict conflict, ArrangementDraft draft) {
     ArrangementForm form =
         draft.ownLevel() != null
             ? ArrangementForm.LEVELS

@@ -280,6 +280,21 @@ final class SceneAircraft {
     return new SceneArea(state.x, state.y, 0.3, feet - 100, feet + 100, second - 2, second + 2);
   }
 
+  /** Returns the first second at which two airborne aircraft are within 5 NM and 800 ft. */
+  int firstLossOfSeparationS(SceneAircraft other, int untilS) {
+    for (int second = 0; second <= untilS; second++) {
+      State ours = stateAt(second);
+      State theirs = other.stateAt(second);
+      if (!ours.onGround
+          && !theirs.onGround
+          && Math.abs(ours.feet - theirs.feet) < 800
+          && Math.hypot(ours.x - theirs.x, ours.y - theirs.y) < 5) {
+        return second;
+      }
+    }
+    throw new IllegalStateException(callsign + " stays separated from " + other.callsign);
+  }
+
   private State stateAt(int second) {
     while (flown.size() <= second * STEPS_PER_S) {
       State state = (flown.isEmpty() ? start : flown.getLast()).next();
