@@ -306,7 +306,11 @@ public final class SafetyNet {
   /** Returns what decides whether an alert sounds under the given settings. */
   public PairFindings.Context soundContext(WatchSettings settings) {
     return new PairFindings.Context(
-        settings.soundsAll(), foreign, this::isLanding, airfields::isInCircuit);
+        settings.soundsAll(),
+        foreign,
+        areaCheck.intrudingPairs(),
+        this::isLanding,
+        airfields::isInCircuit);
   }
 
   private boolean isLanding(Track track) {

@@ -152,7 +152,7 @@ class ReportCheckTest {
             TrafficPicture.EMPTY,
             new AreaWarnings.Airspace(List.of(), FlightsInSight.NONE, 3_000, false),
             0),
-        new PairFindings.Context(false, new ForeignAircraft(), _ -> false, _ -> false));
+        new PairFindings.Context(false, new ForeignAircraft(), Set.of(), _ -> false, _ -> false));
     check.advise(own.ownTrackIds()::contains, Surroundings.UNKNOWN, own.nowUs());
     return check.alerts().list();
   }

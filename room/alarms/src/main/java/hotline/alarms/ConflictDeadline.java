@@ -24,39 +24,34 @@ import org.jspecify.annotations.Nullable;
 record ConflictDeadline(
     Instant at, @Nullable Milestone milestone, Urgency urgency, boolean needsThisRoom) {
 
-  /** How close a conflict is. It is a part of the item's key, so each step sounds once. */
+  /** How close a conflict is. */
   enum Urgency {
-    DISTANT("false"),
+    DISTANT,
     /** A flight is about to take off, long before the conflict. */
-    TAKE_OFF("take-off"),
+    TAKE_OFF,
     /**
      * The conflict is about to begin, or will be by the time of an imminent take-off, which then
      * needs no sound of its own.
      */
-    START("true");
-
-    /** The text in the key, under which acknowledgements are stored. */
-    final String token;
-
-    Urgency(String token) {
-      this.token = token;
-    }
+    START
   }
 
   /**
-   * Returns the part of an item's key that changes whenever the conflict has to sound again: with
-   * its urgency, and for a meeting that is not yet imminent when the previous one ends.
+   * Returns the {@linkplain ConflictNews news} of this deadline, if it has any. A meeting that is
+   * not yet imminent when the previous one ends has a number of its own, and so sounds again.
    */
-  String token(Conflict conflict, Instant now) {
+  List<String> steps(Conflict conflict, Instant now) {
+    if (!needsThisRoom || urgency == Urgency.DISTANT) {
+      return List.of();
+    }
     List<ConflictPeriod> meetings = conflict.meetings();
     long pauses =
         IntStream.rangeClosed(1, meetings.indexOf(conflict.nextMeeting(now)))
             .filter(
                 i -> !TodoSection.isImminent(meetings.get(i).start(), meetings.get(i - 1).end()))
             .count();
-    return needsThisRoom && urgency != Urgency.DISTANT
-        ? urgency.token + (pauses == 0 ? "" : "-" + pauses)
-        : Urgency.DISTANT.token;
+    return List.of(
+        (urgency == Urgency.START ? ConflictNews.START : ConflictNews.TAKE_OFF) + pauses);
   }
 
   /** Returns the deadline of a conflict, given the imminent take-offs by the ids of the flights. */

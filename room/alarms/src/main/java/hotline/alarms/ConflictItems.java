@@ -8,7 +8,6 @@ import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.State;
 import hotline.api.view.ArrangementViews.Arrangement;
-import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.api.view.ArrangementViews.PilotReminder;
 import hotline.api.view.Certainty;
 import hotline.api.view.ConflictState;
@@ -67,7 +66,7 @@ final class ConflictItems {
    */
   private static boolean isListed(Conflict conflict, Instant now) {
     return conflict.overlapEnd().isAfter(now)
-        || ((conflict.arranged() || arrangementNews(conflict).isPresent())
+        || ((conflict.arranged() || hasArrangementNews(conflict))
             && Stream.of(conflict.arrangement(), conflict.proposal())
                 .anyMatch(each -> each != null && !each.region().end().isBefore(now)));
   }
@@ -134,7 +133,7 @@ final class ConflictItems {
             && !conflict.quiet()
             && (deadline.needsThisRoom() || conflict.offersMoveToThisParty());
     boolean due =
-        (asksForMove || arrangementNews(conflict).isPresent())
+        (asksForMove || hasArrangementNews(conflict))
             && !(restoring && conflict.certainty() == Certainty.POSSIBLE);
     TodoSection section =
         deadline.urgency() != Urgency.DISTANT || conflict.awaitsOurAgreement()
@@ -142,7 +141,7 @@ final class ConflictItems {
             : TodoSection.LATER;
     return TodoItem.of(
             due ? ItemKind.CONFLICT : ItemKind.DISTANT_CONFLICT,
-            keyOf(conflict, deadline.token(conflict, now)),
+            ConflictNews.keyOf(conflict, deadline.steps(conflict, now)),
             conflict,
             title)
         .withTime(deadline.at(), deadline.milestone())
@@ -150,39 +149,8 @@ final class ConflictItems {
         .inSection(conflict.arranged() && !due ? TodoSection.ARRANGED : section);
   }
 
-  static String keyOf(Conflict conflict, String urgency) {
-    return "conflict:%s-%s-%s-%s%s"
-        .formatted(
-            conflict.reference(),
-            conflict.unresolvable() ? "UNRESOLVABLE" : conflict.state().name(),
-            conflict.overlapStart(),
-            urgency,
-            arrangementNews(conflict).orElse(""));
-  }
-
-  /**
-   * Identifies what the officer has to learn about an arrangement: that one is proposed, that ours
-   * was declined, or that it no longer holds. The result becomes a part of the item's key. A breach
-   * is a danger of the aircraft, and has an item of its own.
-   */
-  private static Optional<String> arrangementNews(Conflict conflict) {
-    Arrangement proposal = conflict.proposal();
-    Arrangement agreed = conflict.arrangement();
-    boolean isDeclined =
-        proposal != null
-            && proposal.state() == ArrangementState.DECLINED
-            && !proposal.proposedBy().equals(conflict.otherParty())
-            && !conflict.arranged();
-    boolean isBroken =
-        agreed != null
-            && !conflict.arranged()
-            && (agreed.endedBy() == null || conflict.otherParty().equals(agreed.endedBy()));
-    String news =
-        (proposal != null && (isDeclined || conflict.awaitsOurAgreement())
-                ? "-" + proposal.id()
-                : "")
-            + (agreed != null && isBroken ? "-" + agreed.id() + "-" + agreed.state() : "");
-    return Optional.of(news).filter(each -> !each.isEmpty());
+  private static boolean hasArrangementNews(Conflict conflict) {
+    return !ConflictNews.ofArrangement(conflict).isEmpty();
   }
 
   private static Sentence title(RuleContext context, Conflict conflict) {
@@ -220,7 +188,7 @@ final class ConflictItems {
       // Otherwise the oldest leads, so that a pager is not called again when another one joins it.
       sounding.sort(
           Comparator.comparing(
-                  (TodoItem item) -> arrangementNews(item.subjectAs(Conflict.class)).isEmpty())
+                  (TodoItem item) -> !hasArrangementNews(item.subjectAs(Conflict.class)))
               .thenComparing(TodoItem::raised)
               .thenComparing(UrgencyOrder.MOST_URGENT_FIRST)
               .thenComparing(TodoItem::key));

@@ -5,7 +5,6 @@ import hotline.api.alarm.Consequence;
 import hotline.api.alarm.Ending;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.TodoItem;
-import hotline.api.view.FlightViews;
 import hotline.api.view.Views;
 import java.time.Duration;
 import java.util.HashMap;
@@ -48,8 +47,6 @@ final class HoverFilter {
         // A warning that demands an action reports an event, such as a party's statement.
         yield isCondition && kind.consequence() != Consequence.ACTION ? warning.code() : null;
       }
-
-      case FlightViews.Conflict _ -> item.key();
       case null, default -> item.kind().endsWithProcess() ? item.key() : null;
     };
   }
@@ -63,12 +60,8 @@ final class HoverFilter {
     }
   }
 
-  /**
-   * Notes the end of an acknowledged occurrence.
-   *
-   * @param successor the silent item that has taken its place, or null if it has left the list
-   */
-  void onEnded(TodoItem item, @Nullable TodoItem successor, Entry entry, long nowNs) {
+  /** Notes the end of an acknowledged occurrence. */
+  void onEnded(TodoItem item, Entry entry, long nowNs) {
     forgetSettled(nowNs);
     resumedAtNsById.remove(item.occurrenceId());
     String measurement = measurementOf(item);
@@ -76,12 +69,8 @@ final class HoverFilter {
       return;
     }
     Long sinceNs = hoveringSinceNsByMeasurement.remove(measurement);
-    // A conflict depends on a measurement only if it fell silent because its aircraft conform.
-    if (!item.isConflict()
-        || (successor != null && successor.subjectAs(FlightViews.Conflict.class).quiet())) {
-      boolean wasHovering = sinceNs != null && nowNs - sinceNs <= HOVERING_OCCURRENCE_MAX.toNanos();
-      endedByMeasurement.put(measurement, new Ended(entry, nowNs, wasHovering));
-    }
+    boolean wasHovering = sinceNs != null && nowNs - sinceNs <= HOVERING_OCCURRENCE_MAX.toNanos();
+    endedByMeasurement.put(measurement, new Ended(entry, nowNs, wasHovering));
   }
 
   /** Returns the acknowledgement that still covers an item because it is hovering, or null. */

@@ -56,7 +56,7 @@ final class Occurrences {
 
   private final AcknowledgedItems acknowledged;
   private final HoverFilter hoverFilter = new HoverFilter();
-  private final ConflictHandover handover = new ConflictHandover();
+  private final ConflictMemory conflicts = new ConflictMemory();
   private final Map<String, Sighting> sightingsById = new HashMap<>();
   private final Map<String, Ended> endedById = new HashMap<>();
 
@@ -76,13 +76,13 @@ final class Occurrences {
     if (!acknowledged.isEmpty()) {
       endOccurrences(evaluation, nowNs);
     }
-    handover
+    conflicts
         .update(evaluation.items(), nowNs)
         .forEach(each -> acknowledged.remove(each.occurrenceId()));
     List<TodoItem> result = new ArrayList<>();
     for (TodoItem item : evaluation.items()) {
       if (!item.canBeAcknowledged() || item.isAlarm() || !isCovered(item, evaluation, nowNs)) {
-        result.add(item);
+        result.add(conflicts.unlessInDoubt(item, nowNs));
       } else if (item.kind().ending() != Ending.ACKNOWLEDGEMENT) {
         result.add(item.withState(State.ACCEPTED));
       }
@@ -97,7 +97,7 @@ final class Occurrences {
         acknowledged.remove(entry.occurrenceId());
         return false;
       }
-      handover.onCovered(item, entry);
+      conflicts.onCovered(item, entry);
       // An alert begins a new occurrence whenever it must sound again, so its severity may rise in
       // silence.
       return entry.covers(
@@ -106,7 +106,7 @@ final class Occurrences {
     if (!endedById.isEmpty()) {
       endedById.remove(item.occurrenceId());
     }
-    Entry earlier = item.isConflict() ? handover.resume(item) : hoverFilter.resume(item, nowNs);
+    Entry earlier = item.isConflict() ? conflicts.resume(item) : hoverFilter.resume(item, nowNs);
     if (earlier != null) {
       // No officer has seen this return, so it is not stored, and sounds after a restart.
       String id = item.occurrenceId();
@@ -114,15 +114,13 @@ final class Occurrences {
           new Entry(id, item.severity(), item.sounds(), earlier.acknowledgement()), false);
       sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
     }
-    return earlier != null || handover.isPending(item);
+    return earlier != null;
   }
 
   private void endOccurrences(Evaluation evaluation, long nowNs) {
     Set<String> open = new HashSet<>();
-    Map<String, TodoItem> quietById = new HashMap<>();
     for (TodoItem item : evaluation.items()) {
       if (item.state() == State.QUIET) {
-        quietById.put(item.occurrenceId(), item);
         continue;
       }
       for (String id :
@@ -141,7 +139,7 @@ final class Occurrences {
         acknowledged.remove(id);
         endedById.put(id, new Ended(entry.acknowledgement(), nowNs));
         if (last != null && id.equals(last.item().occurrenceId())) {
-          hoverFilter.onEnded(last.item(), quietById.get(id), entry, nowNs);
+          hoverFilter.onEnded(last.item(), entry, nowNs);
         }
       }
     }
@@ -232,7 +230,7 @@ final class Occurrences {
   void acknowledge(TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
     put(item.occurrenceId(), item, by, evaluation, nowNs);
     hoverFilter.onAcknowledged(item, nowNs);
-    handover.onAcknowledged(
+    conflicts.onAcknowledged(
         item, new Entry(item.occurrenceId(), item.severity(), item.sounds(), by));
 
     String cause = causeIdOf(item);
@@ -243,9 +241,11 @@ final class Occurrences {
 
   private void put(
       String id, TodoItem item, Acknowledgement by, Evaluation evaluation, long nowNs) {
+    // A pilot who has been told needs no reminder at the take-off.
+    boolean coversSound = item.sounds() || item.kind() == ItemKind.ARRANGEMENT_FOR_PILOT;
     // After a restart, every danger has a new revision.
     acknowledged.put(
-        new Entry(id, item.severity(), item.sounds(), by),
+        new Entry(id, item.severity(), coversSound, by),
         !item.kind().endsWithProcess() && !item.isDanger());
     sightingsById.put(id, new Sighting(item, evaluation.rulesOf(item), nowNs));
   }

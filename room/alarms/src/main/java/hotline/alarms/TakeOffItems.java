@@ -1,5 +1,6 @@
 package hotline.alarms;
 
+import hotline.api.alarm.Severity;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.ItemKind;
@@ -44,6 +45,7 @@ final class TakeOffItems {
     return flight.warnings().isEmpty()
         ? TodoItem.of(ItemKind.FOLLOWED_FLIGHT, key, flight, Sentence.of("follow.title", name))
             .withState(TodoItem.State.QUIET)
+            .withSeverity(Severity.MINOR)
             .inSection(TodoSection.LATER)
         : TodoItem.of(ItemKind.FOLLOWED_FLIGHT, key, flight, Sentence.of("follow.warned", name));
   }

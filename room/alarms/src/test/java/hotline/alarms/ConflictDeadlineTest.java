@@ -190,7 +190,51 @@ class ConflictDeadlineTest {
 
     assertThat(step(0, Map.of(), meetingAt(there, 9, 15))).isEqualTo("ACT_NOW");
     assertThat(step(0, Map.of(), meetingAt(there, 8, 15))).isEqualTo("ACT_NOW");
+    assertThat(step(0, Map.of(), meetingAt(there, 7, 15))).as("rationed").isEqualTo("ACT_NOW");
+    elapsed = Duration.ofMinutes(1);
     assertThat(step(0, Map.of(), meetingAt(there, 7, 15))).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void ourOwnAnswerIsSilentAndThatOfTheOtherPartySounds() {
+    Conflict ours = conflict("A", 10);
+    Conflict unable = with(ours, "state", ConflictState.UNABLE);
+    assertThat(step(0, Map.of(), ours)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(1, Map.of(), unable)).isEqualTo("ACT_NOW");
+    assertThat(step(2, Map.of(), with(unable, "unresolvable", true))).isEqualTo("ACT_NOW sounds");
+
+    Conflict offered = with(forSouth(conflict("B", 10)), "state", ConflictState.UNABLE);
+    assertThat(step(3, Map.of(), offered)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(4, Map.of(), with(offered, "unresolvable", true))).isEqualTo("ACT_NOW");
+  }
+
+  @Test
+  void onlyOurFirstTurnToMoveSounds() {
+    Conflict ours = conflict("A", 10);
+    assertThat(step(0, Map.of(), forSouth(ours))).isEqualTo("ACT_NOW sounds");
+    assertThat(step(1, Map.of(), ours)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(2, Map.of(), forSouth(ours))).isEqualTo("ACT_NOW");
+    assertThat(step(3, Map.of(), ours)).isEqualTo("ACT_NOW");
+  }
+
+  @Test
+  void possibleConflictSoundsAfterFifteenSecondsHoweverOftenItIsAmended() {
+    Conflict possible = with(conflict("A", 10), "certainty", Certainty.POSSIBLE);
+    for (int second = 0; second <= 15; second += 5) {
+      elapsed = Duration.ofSeconds(second);
+      Conflict amended = with(possible, "overlapStart", minute(10).plusSeconds(second));
+      assertThat(step(0, Map.of(), amended)).isEqualTo("ACT_NOW");
+    }
+    elapsed = Duration.ofSeconds(16);
+    assertThat(step(0, Map.of(), possible)).isEqualTo("ACT_NOW sounds");
+  }
+
+  @Test
+  void amendmentDoesNotInterruptASoundThatNobodyHasAcknowledged() {
+    assertThat(read(Map.of(), conflict("A", 10))).singleElement().matches(TodoItem::sounds);
+    assertThat(read(Map.of(), with(conflict("A", 10), "certainty", Certainty.POSSIBLE)))
+        .singleElement()
+        .matches(TodoItem::sounds);
   }
 
   @Test

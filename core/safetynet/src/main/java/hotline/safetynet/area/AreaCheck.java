@@ -3,6 +3,7 @@ package hotline.safetynet.area;
 import hotline.line.base.EntityId;
 import hotline.safetynet.boundary.CrossingLog;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.IntruderMemory;
 import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.flight.Strip;
 import hotline.safetynet.picture.TrafficPicture;
@@ -51,7 +52,7 @@ public final class AreaCheck {
       long datumMarginFt,
       boolean soundsAll) {
     Set<EntityId> offTheirPaths = corridors.update(picture, flights, source);
-    inSight = corridors.findFlightsInSight(picture, areas, source);
+    inSight = corridors.findFlightsInSight(picture, flights, areas, source);
     warnings.update(
         picture,
         new AreaWarnings.Airspace(areas, inSight, datumMarginFt, soundsAll),
@@ -71,6 +72,11 @@ public final class AreaCheck {
   /** Returns the flights that the feeds show at a time. Any thread may call this method. */
   public FlightsInSight flightsInSight(long nowUs) {
     return inSight.at(nowUs);
+  }
+
+  /** Returns {@link IntruderMemory#intrudingPairs}. Any thread may call this method. */
+  public Set<Set<String>> intrudingPairs() {
+    return warnings.intruders.intrudingPairs();
   }
 
   /** Returns the warnings that some areas would raise now. Any thread may call this method. */

@@ -1,11 +1,13 @@
 package hotline.safetynet.area;
 
 import hotline.positions.ReportedTracks;
+import hotline.safetynet.danger.AirspaceSounds;
 import hotline.safetynet.danger.AreaFindings;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.danger.CheckedTraffic;
 import hotline.safetynet.danger.Danger;
 import hotline.safetynet.danger.Dangers;
+import hotline.safetynet.danger.IntruderMemory;
 import hotline.safetynet.danger.Sightings;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
@@ -52,6 +54,8 @@ public final class AreaWarnings {
       Set<String> members,
       boolean isEnabled,
       Map<String, Intrusion> intrusions) {}
+
+  final IntruderMemory intruders = new IntruderMemory();
 
   private final Dangers dangers;
   private final Dangers alerts;
@@ -142,10 +146,11 @@ public final class AreaWarnings {
             picture.flights().trackIds(),
             picture.outages(),
             isComplete());
-    dangers.update(
-        new AreaFindings(traffic, watch, current, dangers.list(), alerts.list(), sightings),
-        picture.nowUs(),
-        picture.utcUs());
+    var findings =
+        new AreaFindings(
+            traffic, watch, current, dangers.list(), alerts.list(), sightings, intruders);
+    dangers.update(findings, picture.nowUs(), picture.utcUs());
+    findings.alertsOfNewIntruders().forEach(each -> alerts.soundForWarning(each, picture.utcUs()));
   }
 
   private List<AircraftState> statesOf(TrafficPicture picture) {
@@ -212,6 +217,7 @@ public final class AreaWarnings {
     boolean mayRepeat(AreaWarning warning) {
       return byId.containsKey(warning.area())
           && (!airspace.soundsAll || titleOf(warning).line() != null)
+          && rowOf(warning.area()).soundsForApproach()
           && !isQuiet(warning);
     }
 
@@ -251,6 +257,18 @@ public final class AreaWarnings {
     @Override
     public boolean isLeftToAlerts(String area) {
       return airspace.inSight.isLeftToAlerts(Objects.requireNonNull(byId.get(area)));
+    }
+
+    @Override
+    public AirspaceSounds rowOf(String area) {
+      return airspace.soundsAll
+          ? AirspaceSounds.EVERY_STEP
+          : airspace.inSight.rowOf(Objects.requireNonNull(byId.get(area)));
+    }
+
+    @Override
+    public List<String> airborneIn(String area) {
+      return airspace.inSight.airborneIn(Objects.requireNonNull(byId.get(area)));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Compares the tracked aircraft with declared paths, to decide which conflicts and area proximity
@@ -118,7 +119,10 @@ final class CorridorWatch {
 
   /** Returns what the last update has found out about the flights of this party's areas. */
   FlightsInSight findFlightsInSight(
-      TrafficPicture picture, List<DeclaredArea> areas, CorridorSource source) {
+      TrafficPicture picture,
+      List<IdentifiedFlight> flights,
+      List<DeclaredArea> areas,
+      CorridorSource source) {
     Strips strips = picture.flights().strips();
     Set<EntityId> accountedFor = new HashSet<>(flightsInSight);
     strips.all().stream()
@@ -132,7 +136,21 @@ final class CorridorWatch {
             .filter(each -> isFlownInSight(each, source))
             .map(each -> each.title().flight())
             .collect(Collectors.toSet());
-    return new FlightsInSight(picture.nowUs(), accountedFor, onTheirPaths);
+    Map<EntityId, List<String>> airborne = new HashMap<>();
+    for (IdentifiedFlight flight : flights) {
+      List<String> tracks =
+          flight.unfinished().stream()
+              .filter(each -> each.strip().state() == Strip.State.AIRBORNE)
+              .filter(each -> !each.strip().isUnconfirmed())
+              .flatMap(each -> Stream.ofNullable(each.track()))
+              .map(Track::id)
+              .filter(id -> scene.isReliablyChecked(id) && scene.slowPositionAge(id).isEmpty())
+              .toList();
+      if (tracks.size() == flight.unfinished().size()) {
+        airborne.put(flight.notice().entity(), tracks);
+      }
+    }
+    return new FlightsInSight(picture.nowUs(), accountedFor, airborne, onTheirPaths);
   }
 
   private boolean isFlownInSight(DeclaredArea area, CorridorSource source) {

@@ -5,7 +5,9 @@ import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.Intrusion;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.track.LostContact;
+import hotline.traffic.watch.SeparationReach;
 import hotline.traffic.watch.Situation;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +16,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,11 @@ public final class AreaFindings implements Check {
     @Nullable AreaTitle successorOf(Danger danger);
 
     AreaTitle titleOf(AreaWarning warning);
+
+    AirspaceSounds rowOf(String area);
+
+    /** Returns the aircraft in the air of a flight that is {@link AirspaceSounds#OURS_IN_SIGHT}. */
+    List<String> airborneIn(String area);
 
     /** Returns whether a warning is listed without a sound. */
     boolean isQuiet(AreaWarning warning);
@@ -58,10 +64,28 @@ public final class AreaFindings implements Check {
    */
   private static final long ENCOUNTER_US = 120_000_000;
 
+  /** How long a step in an exact volume must be absent to sound again. */
+  private static final long RETURN_US = 60_000_000;
+
+  /** The same for a step that does not show an aircraft in unseen danger, and so says less. */
+  private static final long VAGUE_RETURN_US = 300_000_000;
+
+  /** The least warning of a loss of separation, which is a minute and the time to show it. */
+  private static final int WARNING_S = 65;
+
+  // The degrees of an intruder's aspects. An exact volume is worse than a coarse extent.
+  private static final int COARSE = 0;
+  private static final int EXACT = 1;
+  private static final int UNPROTECTED = 2;
+  private static final int WITHIN_REACH = 3;
+
   private final CheckedTraffic traffic;
   private final AreaWatch watch;
   private final Areas areas;
   private final Sightings sightings;
+  private final IntruderMemory memory;
+  private final Map<Set<String>, Long> openAlertsByPair = new HashMap<>();
+  private final List<Long> alertsOfNewIntruders = new ArrayList<>();
   private final Map<Long, AreaWarning> warnings = new TreeMap<>();
 
   /**
@@ -80,12 +104,18 @@ public final class AreaFindings implements Check {
       Areas areas,
       List<Danger> known,
       List<Danger> alerts,
-      Sightings sightings) {
+      Sightings sightings,
+      IntruderMemory memory) {
     this.traffic = traffic;
     this.watch = watch;
     this.areas = areas;
     this.sightings = sightings;
+    this.memory = memory;
+    memory.expire(known, traffic.nowUs);
     for (Danger each : alerts) {
+      if (each.isOpen()) {
+        openAlertsByPair.put(each.trackIds().collect(Collectors.toSet()), each.number());
+      }
       if (each.isOpen()
           && !each.facts().isQuiet()
           && each.cause() == null
@@ -113,10 +143,21 @@ public final class AreaFindings implements Check {
 
   @Override
   public List<Finding> findings() {
-    return warnings.values().stream()
-        .filter(each -> each.state() != Situation.State.PAST)
-        .map(this::judge)
-        .toList();
+    List<Finding> found =
+        warnings.values().stream()
+            .filter(each -> each.state() != Situation.State.PAST)
+            .map(this::judge)
+            .toList();
+    memory.publish();
+    return found;
+  }
+
+  /**
+   * Returns the numbers of the open alerts whose pairs the {@link #findings} have shown to intrude.
+   * They must sound now, and not only at the next update of their own check.
+   */
+  public List<Long> alertsOfNewIntruders() {
+    return List.copyOf(alertsOfNewIntruders);
   }
 
   @Override
@@ -181,8 +222,6 @@ public final class AreaFindings implements Check {
     Set<String> lost = watch.lostIntrudersOf(warning);
     long displaced = traffic.countDisplaced(idsOf(warning));
     boolean sounds = !areas.isQuiet(warning);
-    Set<String> occupants =
-        isOwnKeepOut ? Set.of() : Objects.requireNonNull(areas.find(warning.area())).members();
     for (Intrusion each : warning.intrusions()) {
       String id = each.track();
       Ration ration =
@@ -194,24 +233,13 @@ public final class AreaFindings implements Check {
           found.withIf(sounds, new Aspect(DangerEvent.Type.CONTACT_LOST, id, 0), ration);
         }
       } else if (!areas.wasThereWhenSent(warning.area(), id)) {
-        // An alert with the aircraft that flies in the area is the same encounter.
-        boolean isAlerted =
-            !Collections.disjoint(occupants, alertedWith.getOrDefault(id, Set.of()));
-        BiConsumer<Aspect, Ration> add =
-            isAlerted
-                ? (aspect, _) -> found.with(aspect, Treatment.Quiet.COVERED)
-                : (aspect, shared) ->
-                    found.withIf(sounds && !areas.isRepeated(warning.area(), each), aspect, shared);
-        // An exact volume is worse than a coarse extent, and includes it. A landed aircraft
-        // has only the lower degree, so that its take-off sounds.
-        for (int degree = 0; degree <= (each.exact() && !areas.hasLanded(id) ? 1 : 0); degree++) {
-          add.accept(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
-          if (each.inside()) {
-            // Aircraft that merely approach must not use up the sound for one that has entered.
-            add.accept(
-                new Aspect(DangerEvent.Type.INFRINGED, id, degree),
-                isOwnKeepOut ? new Ration(Ration.Kind.KEEP_OUT_ENTRY, warning.area()) : ration);
-          }
+        var intruder = new Intruder(found, warning.area(), each, ration, sounds);
+        if (areas.rowOf(warning.area()).isForOurFlight()) {
+          intruder.judgeInOurFlight();
+        } else {
+          // Aircraft that merely approach must not use up the sound for one that has entered.
+          intruder.judgeEachStep(
+              isOwnKeepOut ? new Ration(Ration.Kind.KEEP_OUT_ENTRY, warning.area()) : ration);
         }
       } else if (!sounds) {
         // This only lists the danger, and leaves the sound for the first arrival.
@@ -219,5 +247,109 @@ public final class AreaFindings implements Check {
       }
     }
     return found;
+  }
+
+  /** Adds the aspects of one intruder to the finding of its area. */
+  private final class Intruder {
+    private final Finding found;
+    private final String area;
+    private final AirspaceSounds row;
+    private final Intrusion intrusion;
+    private final String id;
+    private final Ration ration;
+    private final boolean sounds;
+    private final Set<String> occupants;
+
+    Intruder(Finding found, String area, Intrusion intrusion, Ration ration, boolean sounds) {
+      this.found = found;
+      this.area = area;
+      this.intrusion = intrusion;
+      this.ration = ration;
+      this.sounds = sounds && !areas.isRepeated(area, intrusion);
+      row = areas.rowOf(area);
+      id = intrusion.track();
+      occupants =
+          Objects.requireNonNull(found.facts.title()).forStrangers()
+              ? Set.of()
+              : Objects.requireNonNull(areas.find(area)).members();
+    }
+
+    /** Sounds for the approach and the entry. A landed aircraft sounds again when it takes off. */
+    void judgeEachStep(Ration entryRation) {
+      int worst = intrusion.exact() && !areas.hasLanded(id) ? EXACT : COARSE;
+      for (int degree = COARSE; degree <= worst; degree++) {
+        long returnUs = degree == EXACT ? RETURN_US : VAGUE_RETURN_US;
+        add(new Aspect(DangerEvent.Type.RAISED, id, degree), ration, returnUs);
+        if (intrusion.inside()) {
+          add(new Aspect(DangerEvent.Type.INFRINGED, id, degree), entryRation, returnUs);
+        }
+      }
+    }
+
+    /**
+     * Lists each step, and sounds as the flight's row says. Each reason has an aspect of its own,
+     * because a sound for another intruder announces all aspects that are present in silence.
+     */
+    void judgeInOurFlight() {
+      found.with(new Aspect(DangerEvent.Type.RAISED, id, COARSE), Treatment.Quiet.COVERED);
+      if (intrusion.inside()) {
+        found.with(new Aspect(DangerEvent.Type.INFRINGED, id, COARSE), Treatment.Quiet.COVERED);
+      }
+      if (areas.isLeftToAlerts(area)) {
+        return;
+      }
+      for (String each : occupants) {
+        Long alert = openAlertsByPair.get(pairWith(each));
+        if (memory.noteIntrusion(pairWith(each), traffic.nowUs)
+            && alert != null
+            && !ration.delays()) {
+          alertsOfNewIntruders.add(alert);
+        }
+      }
+      if (!sounds) {
+        return;
+      }
+      if (row.soundsForApproach()) {
+        boolean isUnseen = row == AirspaceSounds.OURS_UNSEEN;
+        long returnUs = isUnseen ? RETURN_US : VAGUE_RETURN_US;
+        add(new Aspect(DangerEvent.Type.RAISED, id, UNPROTECTED), ration, returnUs);
+        if (isUnseen && intrusion.inside()) {
+          add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration, returnUs);
+        }
+      } else if (isAlerted() || areas.airborneIn(area).stream().anyMatch(this::isUnwarned)) {
+        add(new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH), ration, VAGUE_RETURN_US);
+      }
+    }
+
+    /**
+     * Returns whether the intruder could soon come too close to an aircraft, without an alert. The
+     * prediction expects an aircraft to level off or to roll out, and so can be late.
+     */
+    private boolean isUnwarned(String ours) {
+      return !openAlertsByPair.containsKey(pairWith(ours))
+          && SeparationReach.mayLoseSeparation(traffic.scene, id, ours, WARNING_S);
+    }
+
+    private Set<String> pairWith(String other) {
+      return Set.copyOf(List.of(id, other));
+    }
+
+    /** Returns whether an alert with the area's aircraft has sounded, for the same encounter. */
+    private boolean isAlerted() {
+      return !Collections.disjoint(occupants, alertedWith.getOrDefault(id, Set.of()));
+    }
+
+    /** Adds an aspect that sounds, unless the officer already knows of it. */
+    private void add(Aspect aspect, Ration shared, long returnUs) {
+      boolean isKnown =
+          sounds
+              && row != AirspaceSounds.EVERY_STEP
+              && !memory.tell(area, aspect, traffic.nowUs + returnUs);
+      if (isKnown || isAlerted()) {
+        found.with(aspect, Treatment.Quiet.COVERED);
+      } else {
+        found.withIf(sounds, aspect, shared);
+      }
+    }
   }
 }

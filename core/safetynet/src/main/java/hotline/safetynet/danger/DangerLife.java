@@ -361,7 +361,7 @@ final class DangerLife {
     facts = next.withQuiet(facts.isQuiet());
   }
 
-  /** Ends the silence of an alert, because the other parties have been warned of it. */
+  /** Ends the silence of an alert; see {@link Dangers#soundForWarning}. */
   void soundForWarning(long utcUs) {
     if (facts.isQuiet()) {
       beginRevision(true, utcUs);

@@ -213,7 +213,10 @@ public final class Dangers {
     publish(false);
   }
 
-  /** Makes a silent alert sound, because the node has warned the other parties of it. */
+  /**
+   * Makes a silent alert sound, because the node has warned the other parties of it, or because it
+   * stands in for the warning of an area.
+   */
   public synchronized void soundForWarning(long number, long utcUs) {
     Optional.ofNullable(lives.get(number)).ifPresent(each -> each.soundForWarning(utcUs));
     publish(false);

@@ -26,12 +26,14 @@ public final class PairFindings implements Check {
    * What the {@link SoundTable} needs to know besides the traffic.
    *
    * @param soundsAll whether the settings make every alert sound
+   * @param intruding see {@link IntruderMemory#intrudingPairs}
    * @param isLanding tests whether an aircraft is about to land
    * @param isInCircuit tests whether an aircraft is slow and low at an airfield
    */
   public record Context(
       boolean soundsAll,
       ForeignAircraft foreign,
+      Set<Set<String>> intruding,
       Predicate<Track> isLanding,
       Predicate<Track> isInCircuit) {}
 
@@ -40,9 +42,16 @@ public final class PairFindings implements Check {
     private final Sightings sightings = new Sightings();
     private final StrangerPairs strangers = new StrangerPairs();
     private final RepeatedLaps laps = new RepeatedLaps();
+
+    /** When each situation that has lately been a loss of separation last was one. */
+    private final Map<Long, Long> lastLossUs = new HashMap<>();
   }
 
   private static final long SIGHTING_US = 3_000_000;
+
+  /** How long after a loss of separation a prediction for a parting pair is taken as its tail. */
+  private static final long LOSS_TAIL_US = 15_000_000;
+
   private static final int IN_TRAIL_DEGREES = 30;
 
   private final Context context;
@@ -84,6 +93,7 @@ public final class PairFindings implements Check {
     this.memory = memory;
     memory.strangers.expire(traffic.nowUs);
     memory.laps.expire(traffic.nowUs);
+    memory.lastLossUs.values().removeIf(each -> traffic.nowUs - each > LOSS_TAIL_US);
     all.forEach(each -> situations.put(each.number(), each));
     List<Danger> open = known.stream().filter(each -> !each.hasEnded()).toList();
     open.forEach(each -> earlier.put(each.situation().number(), each.facts()));
@@ -212,7 +222,7 @@ public final class PairFindings implements Check {
             && !course.has(Threat.CLOSE_PASS, Stage.PRESENT);
     Ration lossRation =
         mark != null && isOnlyDeclared ? new Ration(Ration.Kind.DECLARED, mark) : ration;
-    var found = new Finding(factsOf(pair));
+    var found = new Finding(withTailOfLoss(factsOf(pair), course));
     found.withIf(
         row.soundsForPredictedLoss(), new Aspect(DangerEvent.Type.RAISED, "", 0), lossRation);
     if (pair.state() == Situation.State.CURRENT) {
@@ -238,6 +248,22 @@ public final class PairFindings implements Check {
           .forEach(each -> found.with(each, Treatment.Quiet.SILENT));
     }
     return found;
+  }
+
+  /**
+   * Keeps a loss of separation from turning back into a prediction while the pair moves apart, as
+   * it would if one of them begins a turn. Only the state that is shown changes, and no sound.
+   */
+  private DangerFacts withTailOfLoss(DangerFacts facts, Course course) {
+    long number = facts.checkNumber();
+    if (facts.state() == Situation.State.CURRENT) {
+      memory.lastLossUs.put(number, traffic.nowUs);
+    } else if (!course.areParting() || !earlier.containsKey(number)) {
+      memory.lastLossUs.remove(number);
+    } else if (memory.lastLossUs.containsKey(number)) {
+      return facts.copy(number, Situation.State.CURRENT, null, 0);
+    }
+    return facts;
   }
 
   /**
@@ -279,6 +305,7 @@ public final class PairFindings implements Check {
             course.areMembers(),
             ids.stream().anyMatch(traffic::isOwn),
             mayBeForeign,
+            context.intruding().contains(Set.copyOf(ids)),
             traffic.tracksOf(ids),
             context.isInCircuit());
   }

@@ -23,6 +23,8 @@ enum SoundTable {
    * to.
    */
   OWN_AND_UNCERTAIN,
+  /** This party's aircraft, and one that has intruded on the airspace of its flight. */
+  OWN_AND_INTRUDER,
   /** This party's aircraft and any other, at a level at which controllers keep the full minima. */
   OWN_AT_HEIGHT,
   OWN,
@@ -40,6 +42,7 @@ enum SoundTable {
       boolean areMembers,
       boolean involvesOwn,
       boolean mayBeForeign,
+      boolean hasIntruded,
       List<Track> tracks,
       Predicate<Track> isInCircuit) {
     if (areMembers) {
@@ -54,6 +57,9 @@ enum SoundTable {
     if (tracks.stream()
         .anyMatch(each -> each.assessment().isSlow() || CheckedTraffic.isDisplaced(each))) {
       return OWN_AND_UNCERTAIN;
+    }
+    if (hasIntruded) {
+      return OWN_AND_INTRUDER;
     }
     return tracks.stream().anyMatch(SoundTable::isHigh) ? OWN_AT_HEIGHT : OWN;
   }

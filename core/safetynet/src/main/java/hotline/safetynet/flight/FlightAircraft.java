@@ -3,6 +3,7 @@ package hotline.safetynet.flight;
 import hotline.line.base.EntityId;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.DeclaredWay;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -116,10 +117,15 @@ final class FlightAircraft {
   /** Returns a flight with every track that may be one of its aircraft. */
   static IdentifiedFlight identify(OwnNotice flight, Strips strips) {
     Set<String> tracks = new HashSet<>();
-    AircraftRole.allOf(flight)
-        .forEach(
-            each -> tracks.addAll(Objects.requireNonNull(strips.claims().get(each)).trackIds()));
-    return new IdentifiedFlight(flight.notice(), flight.volumes(), tracks);
+    List<Strips.Followed> unfinished = new ArrayList<>();
+    for (AircraftRole role : AircraftRole.allOf(flight).toList()) {
+      Strips.Claim claim = Objects.requireNonNull(strips.claims().get(role));
+      tracks.addAll(claim.trackIds());
+      if (!flight.isFinishedBy(claim.aircraft().strip(), strips.clockOffsetUs())) {
+        unfinished.add(claim.aircraft());
+      }
+    }
+    return new IdentifiedFlight(flight.notice(), flight.volumes(), tracks, unfinished);
   }
 
   /** Returns the declared paths of the given flights by the track of each leader. */

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 record GroundStop(long startUs, long endUs) {
   /** How near to the place of a declared landing an aircraft must be. */
-  private static final long RANGE_MM = 5 * 1_852_000;
+  static final long RANGE_MM = 5 * 1_852_000;
 
   /** How long an aircraft may fly below the coverage before the landing. */
   private static final long APPROACH_US = 120_000_000;

@@ -11,5 +11,7 @@ import java.util.Set;
  *
  * @param volumes the notice's exact volumes; empty if this node does not have them
  * @param tracks the IDs of the matching tracks, including those of all members
+ * @param unfinished its aircraft that have not landed at the end of its route
  */
-public record IdentifiedFlight(Notice notice, List<Volume> volumes, Set<String> tracks) {}
+public record IdentifiedFlight(
+    Notice notice, List<Volume> volumes, Set<String> tracks, List<Strips.Followed> unfinished) {}

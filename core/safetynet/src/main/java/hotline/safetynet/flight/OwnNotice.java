@@ -116,6 +116,21 @@ public record OwnNotice(
         && stopOf(strip, clockOffsetUs).isPresent();
   }
 
+  /**
+   * Returns whether an aircraft has flown this flight, and has landed at the end of its route. One
+   * that has landed anywhere else, or at a declared stop, may take off again.
+   */
+  boolean isFinishedBy(Strip strip, long clockOffsetUs) {
+    PositionFix ground = strip.ground();
+    return strip.state() == Strip.State.LANDED
+        && strip.flown().contains(id())
+        && !strip.isUnconfirmed()
+        && ground != null
+        && routeEnd != null
+        && ground.position().distanceMm(routeEnd.position()) <= GroundStop.RANGE_MM
+        && stopOf(strip, clockOffsetUs).isEmpty();
+  }
+
   /** Returns a broad flight as other parties see it, which is an exact flight in its blocks. */
   OwnNotice asDeclared(BroadPlan plan) {
     return new OwnNotice(notice, flownBy, plan.blocks(), List.of(), members, null, null, null);

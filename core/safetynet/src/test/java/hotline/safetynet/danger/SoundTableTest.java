@@ -51,7 +51,12 @@ class SoundTableTest {
       boolean areMembers, boolean involvesOwn, boolean mayBeForeign, int feet, SoundTable row) {
     assertThat(
             SoundTable.rowOf(
-                areMembers, involvesOwn, mayBeForeign, List.of(at(19_000), at(feet)), _ -> false))
+                areMembers,
+                involvesOwn,
+                mayBeForeign,
+                false,
+                List.of(at(19_000), at(feet)),
+                _ -> false))
         .isEqualTo(row);
   }
 
@@ -59,7 +64,7 @@ class SoundTableTest {
   void aircraftThatHasJumpedIsUncertain() {
     Track jumped = at(5_000).withAssessment(TrackAssessment.of(Doubt.JUMP));
 
-    assertThat(SoundTable.rowOf(false, true, false, List.of(at(5_000), jumped), _ -> false))
+    assertThat(SoundTable.rowOf(false, true, false, false, List.of(at(5_000), jumped), _ -> false))
         .isEqualTo(SoundTable.OWN_AND_UNCERTAIN);
   }
 
@@ -70,6 +75,7 @@ class SoundTableTest {
 
     assertThat(
             SoundTable.rowOf(
+                false,
                 false,
                 false,
                 false,
@@ -90,6 +96,7 @@ class SoundTableTest {
           MEMBERS           | true  | --- | -----x
           OWN_AND_FOREIGN   | true  | xxx | xxxxx-
           OWN_AND_UNCERTAIN | true  | xxx | xxxxx-
+          OWN_AND_INTRUDER  | true  | xxx | xxxxx-
           OWN_AT_HEIGHT     | true  | xxx | xxxxx-
           OWN               | true  | --x | xxxxx-
           STRANGERS         | false | --- | -xx---

@@ -524,7 +524,7 @@ public final class Scene {
         .larger(minima.at(toAdvicePoint(self, path, leg + 1)));
   }
 
-  private PairMinima minimaOf(String first, String second) {
+  PairMinima minimaOf(String first, String second) {
     boolean involvesOwn = states.isOwn(first) || states.isOwn(second);
     return new PairMinima(involvesOwn ? minimaLookup : minimaLookup.betweenStrangers());
   }

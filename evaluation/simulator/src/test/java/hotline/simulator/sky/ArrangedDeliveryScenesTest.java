@@ -106,6 +106,23 @@ class ArrangedDeliveryScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void confirmedReminderIsSilentAtTheTakeOff() {
+    declareBoth(BLOCK.from(60), BLOCK.from(60));
+    arrangeLevels();
+    var reminders =
+        scene.sky().northsList().stream()
+            .filter(each -> each.kind() == ItemKind.ARRANGEMENT_FOR_PILOT)
+            .toList();
+    assertThat(reminders).singleElement().matches(each -> !each.sounds());
+    scene.sky().acknowledge(reminders);
+
+    activate(scene.north, hawk);
+    play(5);
+
+    assertThat(scene.sounds("^ARRANGEMENT_FOR_PILOT")).isEmpty();
+  }
+
+  @Test
   void reminderSoundsForATrackedFlightThatIsNotActivated() {
     var _ = scene.aircraft("HAWK1", 0, -20).flies(0, 300, 15_000);
     declareBoth(crossing("HAWK1", true, 0).toBuilder().broad(true).build(), block("ORLAN1", BLOCK));

@@ -21,12 +21,27 @@ import org.junit.jupiter.api.Test;
 class DaySoundsTest {
   private static final long SEED = Long.getLong("seed", 1);
 
+  /** The helicopters of the dense slice, which meet at the airfield that the parties share. */
   @Test
   @GateTest
-  void denseSlice() {
-    SoundTally tally = play(DenseSlice.flights(SEED), true, DenseSlice.DURATION_S);
+  void helicoptersOfTheDenseSlice() {
+    List<WorkedFlight> helicopters =
+        DenseSlice.flights(1).stream()
+            .filter(each -> each.callsign.matches("PEDRO.|HIP."))
+            .toList();
 
-    assertThat(tally.warnings()).isNotEmpty();
+    SoundTally tally = play(1, helicopters, true, 15 * 60);
+
+    assertThat(tally.warnings()).isNotEmpty().allMatch(SoundTally.Warning::isAMinuteAhead);
+    assertSoundsAtMost(tally, 13);
+  }
+
+  @Test
+  @LongTest
+  void denseSlice() {
+    SoundTally tally = play(SEED, DenseSlice.flights(SEED), true, DenseSlice.DURATION_S);
+
+    assertSoundsAtMost(tally, 130);
   }
 
   @Test
@@ -39,15 +54,20 @@ class DaySoundsTest {
             : Path.of(sheets);
     int hours = Integer.getInteger("hotline.day.hours", 4);
 
-    SoundTally tally = play(SheetFlight.readDay(folder, SEED), false, hours * 3_600);
+    SoundTally tally = play(SEED, SheetFlight.readDay(folder, SEED), false, hours * 3_600);
 
-    assertThat(tally.count("north")).isPositive();
+    assertSoundsAtMost(tally, 15L * hours);
   }
 
-  private static SoundTally play(List<WorkedFlight> flights, boolean isDense, int durationS) {
+  private static void assertSoundsAtMost(SoundTally tally, long limit) {
+    WorkedDay.PARTIES.forEach(room -> assertThat(tally.count(room)).as(room).isBetween(1L, limit));
+  }
+
+  private static SoundTally play(
+      long seed, List<WorkedFlight> flights, boolean isDense, int durationS) {
     SoundTally tally =
         Simulator.withLoggingDisabled(() -> {
-          try (var day = new WorkedDay(SEED, flights, isDense)) {
+          try (var day = new WorkedDay(seed, flights, isDense)) {
             day.play(durationS);
             return day.tally;
           }

@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The encounters of {@link DaySoundsTest} in which a quieter rule could lose the first warning,
- * each reduced to its two aircraft. All must sound a minute before they lose separation.
+ * each reduced to its two aircraft. Each must sound a minute before it loses separation, or as soon
+ * as an entry into the airspace is predicted.
  */
 @GateTest
 class FirstSoundScenesTest {
@@ -103,7 +104,10 @@ class FirstSoundScenesTest {
     mustSoundAMinuteAhead(first, second, "^PROXIMITY .*HIP2.*HIP1");
   }
 
-  /** CANDID1 and HIP2. */
+  /**
+   * CANDID1 and HIP2. The pair becomes a threat only ten seconds before the loss, so it must sound
+   * as soon as the entry into the airspace is a minute away.
+   */
   @Test
   void ourTransportDescendsTowardsOurHelicopter() {
     SceneAircraft hip = scene.aircraft("HIP2", 0, 0).flies(225, 130, 3_500);
@@ -112,7 +116,22 @@ class FirstSoundScenesTest {
     launchElsewhere(candid);
     scene.north.launches(circle(10).between(0, 5_000), hip);
 
-    mustSoundAMinuteAhead(hip, candid, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS) .*HIP2");
+    int lossS = hip.firstLossOfSeparationS(candid, END_S);
+    scene.playUntil(lossS);
+    scene.mustHaveSounded(0, lossS - 50, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS) .*HIP2");
+  }
+
+  /** The prediction expects the descent to end at a level, and so raises its alert late. */
+  @Test
+  void ourOtherAircraftDescendsThroughTheLevelOfTheFlight() {
+    scene.set("aircraft", Map.of("ours", List.of("HAWK2")));
+    SceneAircraft hawk = scene.aircraft("HAWK1", 0, 0).flies(0, 120, 10_000);
+    SceneAircraft other =
+        scene.aircraft("HAWK2", 3, 0).flies(0, 120, 16_000).heightTo(5_000, 2_000);
+    scene.north.launches(circle(30), hawk);
+
+    mustSoundAMinuteAhead(hawk, other, "^PROXIMITY .*HAWK1.*HAWK2");
+    scene.mustNotHaveSounded(0, 75, "");
   }
 
   /** FENCE91 and HIP81, which pass too far apart for a close pass. */

@@ -160,12 +160,68 @@ class SoundTableScenesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, 0", "3, 2"})
-  void entryIntoOurBlockSoundsUnlessAnAlertWithItsAircraftHasSounded(double missNm, int sounds) {
+  @ValueSource(doubles = {0, 3})
+  void intruderInOurBlockSoundsAsAnAlertAtTheMinima(double missNm) {
     scene.north.launches(circle(12), scene.aircraft("HAWK1", 0, 0).flies(0, 300, 10_000));
     opposite(missNm, 10_000);
     scene.playUntil(125);
     scene.mustList("^PROXIMITY");
-    scene.assertSounds(0, 125, "^PROXIMITY").hasSize(sounds);
+    scene.mustHaveSounded(1, 45, ALERT);
+    scene.mustNotHaveSounded(0, 125, "^PROXIMITY");
+  }
+
+  @Test
+  void separatedIntruderIsSilentUntilOurAircraftIsLost() {
+    scene.north.launches(
+        circle(30), scene.aircraft("HAWK1", 0, 0).flies(0, 120, 10_000).at(60).vanishes());
+    scene.aircraft("OTHER", 20, 0).flies(0, 120, 10_000);
+    scene.playUntil(60);
+    scene.mustList("^PROXIMITY");
+    scene.assertSounds().isEmpty();
+    scene.playUntil(100);
+    scene.assertSounds(61, 100, "^PROXIMITY .*OTHER").hasSize(1);
+  }
+
+  @Test
+  void intruderSoundsOnceBeforeOurTakeOffHoweverOftenTheFlightIsAmended() {
+    SceneAircraft hawk = scene.aircraft("HAWK1", 0, 0).isParked();
+    scene.aircraft("OTHER", -13, 0).flies(90, 240, 10_000);
+    scene.north.declares(circle(8), hawk);
+    scene.playUntil(100);
+    scene.north.amends(hawk, circle(8).between(20_000, 30_000));
+    scene.playUntil(130);
+    scene.north.amends(hawk, circle(9));
+    scene.playUntil(150);
+    scene.mustList("^PROXIMITY .*inside");
+    scene.mustHaveSoundedOnly("^PROXIMITY .*about to enter.*OTHER");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 0", "90, 1"})
+  void southsAirspaceSoundsAgainOnlyIfItHasBeenClearForAMinute(int clearS, int sounds) {
+    SceneAircraft bear = scene.aircraft("BEAR1", 0, 90).vanishes();
+    scene.north.launches(scene.aircraft("HAWK1", 0, 0).flies(0, 120, 10_000));
+    scene.south.declares(circle(20), bear);
+    scene.playUntil(30);
+    scene.mustHaveSounded(0, 30, "^PROXIMITY .*inside.*South");
+    scene.south.amends(bear, circle(20).between(30_000, 35_000));
+    scene.playUntil(30 + clearS);
+    scene.south.amends(bear, circle(20));
+    scene.playUntil(50 + clearS);
+    scene.mustList("^PROXIMITY .*inside.*South");
+    scene.assertSounds(31, 50 + clearS, "^PROXIMITY").hasSize(sounds);
+  }
+
+  /** The stranger is just beyond the minimum when it begins a turn that would lead back. */
+  @Test
+  void lossOfSeparationDoesNotTurnBackIntoAPredictionWhileThePairMovesApart() {
+    ours(20_000);
+    scene.aircraft("OTHER", 3, 3).flies(30, 300, 20_000).at(26).turns(-2).at(33).turns(0);
+    scene.playUntil(5);
+    scene.mustList("^SEPARATION_LOSS");
+    for (int second = 5; second < 90; second++) {
+      scene.playOneSecond();
+      scene.assertListed("^PREDICTED").isEmpty();
+    }
   }
 }

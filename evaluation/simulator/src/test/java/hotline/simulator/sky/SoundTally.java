@@ -42,7 +42,11 @@ final class SoundTally {
    * @param alertS the same for its first traffic alert
    */
   record Warning(
-      int second, String room, String pair, @Nullable Integer firstS, @Nullable Integer alertS) {}
+      int second, String room, String pair, @Nullable Integer firstS, @Nullable Integer alertS) {
+    boolean isAMinuteAhead() {
+      return firstS != null && firstS >= 60;
+    }
+  }
 
   private final List<Sound> sounds = new ArrayList<>();
   private final List<Loss> losses = new ArrayList<>();

@@ -309,6 +309,8 @@ final class WorkedRoom {
             new NoticeRequest.Retime(
                 late.entity(), late.seconds(), late.version(), late.stay(), null));
       }
+    } else if (item.kind() == ItemKind.ARRANGEMENT_FOR_PILOT && !item.sounds()) {
+      press(new TodoRequest.AcknowledgeItems(List.of(item.key()), "duty", "Duty officer"));
     } else if (item.subject() instanceof StripViews.AircraftStrip strip) {
       if (strip.offer() == NoticeStatus.ACTIVATED
           && strip.flight() != null

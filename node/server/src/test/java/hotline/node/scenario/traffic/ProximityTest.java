@@ -151,22 +151,24 @@ class ProximityTest {
       assertSucceeded(
           line.north().submit(new NoticeRequest.ChangeState(northEntity, NoticeStatus.ACTIVATED)));
 
-      receiver.setReportedAircraft("4B0001 TEST01 31000H 47.0", "4B0002 SWR2 31000 47.01");
+      // The flight's own aircraft is not seen yet, so its airspace has to give the warning.
+      receiver.setReportedAircraft("4B0002 SWR2 31000 47.01");
       Warning first = awaitProximityWarning(line, each -> each.state() == AlertState.CURRENT);
       assertThat(first.entity()).isEqualTo(northEntity);
       assertThat(first.aircraft()).singleElement().returns("4b0002", it -> it.aircraft().id());
       assertThat(first.alarm()).isEqualTo(AlertAlarm.UNACCEPTED);
       assertSucceeded(acknowledgeProximityWarning(line, first));
       assertThat(awaitProximityWarning(line, _ -> true).acceptedBy()).isEqualTo("Ann");
-      assertGeometricHeightIsHandled(line);
 
-      receiver.setReportedAircraft(
-          "4B0001 TEST01 31000H 47.0", "4B0002 SWR2 31000 47.01", "4B0003 GLIDER 34000H 47.1");
+      receiver.setReportedAircraft("4B0002 SWR2 31000 47.01", "4B0003 GLIDER 34000H 47.1");
       Warning second = awaitProximityWarning(line, each -> each.aircraftCount() == 2);
       assertThat(second.number()).isEqualTo(first.number());
       assertThat(second.alarm()).isEqualTo(AlertAlarm.UNACCEPTED);
       assertThat(second.aircraft().getLast().words()).contains("34000 ft GNSS", "margin");
       assertThat(acknowledgeProximityWarning(line, first).code()).isEqualTo("version-outdated");
+
+      receiver.setReportedAircraft("4B0001 TEST01 31000H 47.0", "4B0002 SWR2 31000 47.01");
+      assertGeometricHeightIsHandled(line);
 
       assertWarningsCanBeEnabledAndDisabled(line, northEntity);
       line.stop(NORTH);
@@ -183,8 +185,7 @@ class ProximityTest {
           .containsExactly("transit");
       assertSucceeded(setWarningsEnabled(line, null, awaitNoticeIdOf(line, SOUTH), false));
       assertSucceeded(setWarningsEnabled(line, "transit", null, true));
-      assertThat(awaitProximityWarning(line, Warning::own).alarm())
-          .isEqualTo(AlertAlarm.UNACCEPTED);
+      assertThat(awaitProximityWarning(line, Warning::own).entity()).isEqualTo(northEntity);
       assertThat(line.north().proximity().proximityWarnings(true)).hasSize(1);
     }
   }

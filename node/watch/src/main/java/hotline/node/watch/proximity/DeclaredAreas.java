@@ -9,7 +9,6 @@ import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.base.EntityId;
-import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
@@ -53,7 +52,6 @@ final class DeclaredAreas {
 
   private final WatchContext context;
   private final ProximityExclusionStore exclusions;
-  private Map<NoticeRef, List<List<Volume>>> volumeGroupsByNotice = Map.of();
   private Map<String, NearbyNotices> nearbyNoticesByAircraftId = Map.of();
   private boolean includedAllForeignNotices = true;
 
@@ -111,37 +109,17 @@ final class DeclaredAreas {
     return includedAllForeignNotices;
   }
 
+  /** Adds one area for each flight, so that an intruder is one danger in all of its volumes. */
   private void addOwnAreas(long nowUs, List<IdentifiedFlight> flights, List<DeclaredArea> areas) {
-    Map<NoticeRef, List<List<Volume>>> used = new HashMap<>();
     for (IdentifiedFlight flight : flights) {
       Notice notice = flight.notice();
-      if (notice.mode() != context.config().mode()
-          || notice.startUs() > nowUs + SEARCH_HORIZON_US
-          || notice.endUs() <= nowUs) {
-        continue;
-      }
-      if (flight.volumes().isEmpty()) {
-        areas.add(newDeclaredArea(notice, 0, List.of(), notice.extents(), flight.tracks()));
-        continue;
-      }
-      List<List<Volume>> groups = volumeGroupsByNotice.get(notice.versionRef());
-      if (groups == null) {
-        groups = ProtectedArea.group(flight.volumes());
-      }
-      used.put(notice.versionRef(), groups);
-      int firstVolumeNumber = 1;
-      for (List<Volume> group : groups) {
-        areas.add(
-            newDeclaredArea(
-                notice,
-                groups.size() == 1 ? 0 : firstVolumeNumber,
-                group,
-                List.of(),
-                flight.tracks()));
-        firstVolumeNumber += group.size();
+      if (notice.mode() == context.config().mode()
+          && notice.startUs() <= nowUs + SEARCH_HORIZON_US
+          && notice.endUs() > nowUs) {
+        List<Extent> extents = flight.volumes().isEmpty() ? notice.extents() : List.of();
+        areas.add(newDeclaredArea(notice, flight.volumes(), extents, flight.tracks()));
       }
     }
-    volumeGroupsByNotice = used;
   }
 
   private List<Notice> findForeignNoticesNear(
@@ -197,43 +175,33 @@ final class DeclaredAreas {
   private DeclaredArea foreignArea(Notice notice) {
     List<Volume> disclosed =
         context.flights().volumesOf(notice.versionRef()).stream().map(ExactVolume::volume).toList();
-    return newDeclaredArea(notice, 0, disclosed, notice.extents(), Set.of());
+    return newDeclaredArea(notice, disclosed, notice.extents(), Set.of());
   }
 
   private DeclaredArea newDeclaredArea(
-      Notice notice,
-      int firstVolumeNumber,
-      List<Volume> volumes,
-      List<Extent> extents,
-      Set<String> memberTrackIds) {
+      Notice notice, List<Volume> volumes, List<Extent> extents, Set<String> memberTrackIds) {
     boolean own = notice.party().equals(context.party());
-    String id = notice.entity().hex() + "/" + firstVolumeNumber;
+    String id = notice.entity().hex() + "/0";
     boolean enabled = !exclusions.isExcluded(notice, own);
     boolean unanswered = !own && context.flights().inPossibleConflict().contains(notice.entity());
     return new DeclaredArea(
         notice,
-        titleOf(notice, firstVolumeNumber),
+        titleOf(notice),
         new ProtectedArea(id, own, volumes, extents, memberTrackIds, enabled, unanswered));
   }
 
-  private AreaTitle titleOf(Notice notice, int firstVolumeNumber) {
+  private AreaTitle titleOf(Notice notice) {
     String label =
         notice.party().equals(context.party()) ? context.label(notice.entity()).orElse(null) : null;
     return new AreaTitle(
-        notice.entity().hex(),
-        notice.party(),
-        notice.category(),
-        label,
-        firstVolumeNumber,
-        null,
-        false);
+        notice.entity().hex(), notice.party(), notice.category(), label, 0, null, false);
   }
 
   AgreedLineAreas.Watch lineWatch() {
     return new AgreedLineAreas.Watch(
         context.party(),
         context.terms().map(Terms::agreedLines).orElse(List.of()),
-        notice -> titleOf(notice, 0),
+        this::titleOf,
         flight ->
             !exclusions.contains(
                 new ProximityExclusionStore.Subject(

@@ -14,8 +14,7 @@ public final class ProximityViews {
   private ProximityViews() {}
 
   /**
-   * An area proximity warning for one declared volume. All segments of a route count as one volume,
-   * as do all volumes of another party's notice.
+   * An area proximity warning for the airspace of one flight, or for one keep-out.
    *
    * @param number the warning's number, which restarts from 1 whenever the node starts
    * @param revision a counter that increases whenever the warning needs to be acknowledged again
@@ -23,12 +22,13 @@ public final class ProximityViews {
    * @param entity the id of the notice that declares the volume
    * @param own whether the notice belongs to this party
    * @param label the private label of this party's notice
-   * @param volume the number of the volume within the notice, from 1; null for the whole notice
+   * @param volume null, because a warning covers the whole notice. Only one that an earlier release
+   *     has stored names a volume, counted from 1.
    * @param entry when the first aircraft entered or will enter, by the clock of the traffic data
    * @param aircraftCount the number of aircraft involved
    * @param aircraft at most 20 of those aircraft, in order of entry
-   * @param quiet whether the warning does not sound, because the corridor's own aircraft is seen on
-   *     its path and is predicted to stay separated from every intruder
+   * @param quiet whether the warning does not sound, because it has sounded before, or because an
+   *     alert would warn of any danger
    * @param contactLost null unless the warning is {@code PAST} because sight of an intruder was
    *     lost
    * @param keepOut whether the volume is a keep-out; {@code entity} is then the id of its message
