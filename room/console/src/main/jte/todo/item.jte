@@ -44,6 +44,7 @@
     @else
       @if(pass != null)<p class="miss in-row" data-key="miss">${page.text("todo.traffic.miss", hotline.console.page.Format.isolateValue(pass.distances()))}</p>@endif
       @if(!brief)
+        @if(isCaused)@template.todo.also(page, hotline.console.todo.Card.of(item), worst = true, body = @`${list.renderBody(page, item)}`)@endif
         @template.todo.findingCalls(page, entry)
         @if(entry.isFinding())${list.renderBody(page, item)}@endif
         ${entry.renderPhrase(page, list.adviceMode())}

@@ -5,9 +5,6 @@
 @param hotline.console.todo.Card card
 !{var warned = card.warningTime().orElse(null);}
 !{var warnings = card.sentWarnings(page);}
-@if(card.cause() != null)
-  @template.todo.also(page, hotline.console.todo.Card.of(card.item()), worst = true, body = @`${list.renderBody(page, card.item())}`)
-@endif
 @for(var line : card.lines())
   !{var waiting = card.calls().mustWait() ? card.calls().phrases().get(line.item().key()) : null;}
   @template.todo.also(page, line, body = @`

@@ -121,7 +121,7 @@ class PairCardTest extends EncounterFixture {
   void titleNamesTheFlightAndEachAircraftInItsStateButNoVolume() {
     inOurAirspace(1, intruder(STRANGER, true), intruder(dangers.ours(2), false));
     assertThat(text(onlyItemWith("HIP2")))
-        .contains("HIP2 is inside the airspace of our flight PATROL1; about to enter: NOR2")
+        .contains("HIP2 is inside the airspace of our flight PATROL1; about to enter: our NOR2")
         .doesNotContain("volume");
   }
 

@@ -52,12 +52,13 @@ public record Card(
     return new Card(item, null, List.of(), EndangeredAircraft.of(item), AreaCalls.NONE);
   }
 
-  /** Returns a conflict as a line of a card, whose timer counts to the meeting of its flights. */
+  /** Returns a conflict as a line of a card, which has a timer only until its flights meet. */
   public static Card ofConflictLine(PageContext page, TodoItem item) {
-    return of(
+    Instant start =
         item.subject() instanceof Conflict conflict
-            ? item.withTime(conflict.nextMeeting(page.now()).start())
-            : item);
+            ? conflict.nextMeeting(page.now()).start()
+            : item.time();
+    return of(item.withTime(start != null && start.isAfter(page.now()) ? start : null));
   }
 
   private Stream<TodoItem> items() {

@@ -58,11 +58,11 @@ public final class DangerTitles {
     List<Aircraft> first = aircraftOf(warning, isEntered);
     List<Aircraft> entering = isEntered ? aircraftOf(warning, false) : List.of();
     Sentence result =
-        Sentence.of(key, subjectOf(first), area, TitleNames.party(warning.party()), first.size());
+        Sentence.of(key, namesOf(first, "todo.area.ours"), area, TitleNames.party(warning.party()), first.size());
     return entering.isEmpty()
         ? result
         : Sentence.of(
-            "todo.area.entering", result, join(entering.stream().map(TrafficText::displayName)));
+            "todo.area.entering", result, namesOf(entering, "todo.area.ours.later"));
   }
 
   private static List<Aircraft> aircraftOf(Warning warning, boolean inside) {
@@ -72,8 +72,12 @@ public final class DangerTitles {
         .toList();
   }
 
-  /** Names aircraft at the beginning of a title, and says which of them are ours. */
-  private static Object subjectOf(List<Aircraft> aircraft) {
+  /**
+   * Names aircraft, and says which of them are ours.
+   *
+   * @param oursKey the text if all are ours, whose first letter depends on its place in the title
+   */
+  private static Object namesOf(List<Aircraft> aircraft, String oursKey) {
     Identifier ours = join(aircraft.stream().filter(Aircraft::own).map(TrafficText::displayName));
     Identifier others =
         join(aircraft.stream().filter(each -> !each.own()).map(TrafficText::displayName));
@@ -81,7 +85,7 @@ public final class DangerTitles {
       return others;
     }
     return others.text().isEmpty()
-        ? Sentence.of("todo.area.ours", ours)
+        ? Sentence.of(oursKey, ours)
         : Sentence.of("todo.area.others-and-ours", others, ours);
   }
 
