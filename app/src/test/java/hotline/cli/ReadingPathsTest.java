@@ -49,7 +49,7 @@ class ReadingPathsTest {
           entry(ItemKind.BACKSTOP, "backstop.title"),
           entry(ItemKind.REPORTED_ALERT, "positions.aircraft"),
           entry(ItemKind.REPORTED_CONTACT_LOST, "todo.contact-lost"),
-          entry(ItemKind.PROXIMITY, "proximity.own.predicted"),
+          entry(ItemKind.PROXIMITY, "todo.area.own.predicted"),
           entry(ItemKind.PROXIMITY_CONTACT_LOST, "todo.contact-lost.area"),
           entry(ItemKind.CROSSING_TO_US, "boundary.title.stranger"),
           entry(ItemKind.CONFLICT, "todo.conflict.ours.brief"),
