@@ -8,11 +8,13 @@ import hotline.api.query.TodoItem.State;
 import hotline.api.view.traffic.AlertState;
 import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
+import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.TrafficViews.ContactLoss;
 import hotline.text.Sentence;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -60,6 +62,31 @@ public final class ProximityItems {
           : item.withState(State.QUIET).withSeverity(Severity.MINOR).inSection(TodoSection.ONGOING);
     }
     return ContactLossItems.complete(item, warning.occurrence(), loss);
+  }
+
+  /**
+   * Returns a copy of an open warning's item that is about only some of its aircraft. The item is
+   * returned unchanged if none is selected, or if the warning does not list them all.
+   */
+  public static TodoItem withOnly(TodoItem item, Predicate<TrafficViews.Aircraft> isSelected) {
+    Warning all = item.subjectAs(Warning.class);
+    List<ProximityViews.Intruder> some =
+        all.aircraft().stream().filter(each -> isSelected.test(each.aircraft())).toList();
+    if (some.isEmpty() || all.aircraftCount() > all.aircraft().size()) {
+      return item;
+    }
+    Warning part = all.withAircraft(some);
+    return new TodoItem(
+            item.kind(),
+            item.key(),
+            part,
+            title(part),
+            item.rank(),
+            item.severity(),
+            item.state(),
+            item.facts())
+        .withTime(
+            Objects.requireNonNull(item.time()).plus(Duration.between(all.entry(), part.entry())));
   }
 
   private static Sentence title(Warning warning) {

@@ -39,7 +39,7 @@ class PairCardTest extends EncounterFixture {
   }
 
   private static Intruder intruder(Aircraft aircraft, boolean inside) {
-    Instant entry = Samples.NOW.plusSeconds(inside ? -20 : 40);
+    Instant entry = Samples.todayAt("08:00:00").plusSeconds(inside ? -20 : 40);
     return new Intruder(aircraft, inside, entry, true, false, Sentence.EMPTY, null, null);
   }
 
@@ -137,6 +137,24 @@ class PairCardTest extends EncounterFixture {
     assertThat(text(worstCard()))
         .contains("HIP2 and our NOR2 are inside", "This is our aircraft HIP2")
         .containsOnlyOnce("This is our aircraft");
+  }
+
+  @Test
+  void warningOnTwoCardsNamesBothAircraftOnlyUntilItIsAcknowledged() {
+    var _ = dangers.alert(1, COLLISION_COURSE, 70, 0);
+    warn(
+        false,
+        Map.of("entity", "%032x".formatted(7), "reference", "S-7"),
+        intruder(dangers.ours(1), true),
+        intruder(dangers.ours(2), false));
+    conflict(2, 7, 600);
+    assertThat(text(worstCard())).contains("about to enter: our NOR2").doesNotContain("Conflict");
+
+    acknowledge(worstCard());
+    assertThat(text(worstCard())).contains("Our NOR1 is inside").doesNotContain("NOR2");
+    assertThat(text(onlyItemWith("NOR2")))
+        .containsSubsequence("Our NOR2 is about to enter", "40 s", "PATROL2 and South S-7")
+        .doesNotContain("NOR1");
   }
 
   @Test

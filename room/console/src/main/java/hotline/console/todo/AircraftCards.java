@@ -3,9 +3,11 @@ package hotline.console.todo;
 import hotline.alarms.EndangeredAircraft;
 import hotline.alarms.Gravity;
 import hotline.alarms.PilotItems;
+import hotline.alarms.ProximityItems;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.GuidanceApi.InstructionGroup;
 import hotline.api.query.GuidanceApi.PilotInstruction;
+import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.MessagingViews.Message;
@@ -25,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -106,14 +109,31 @@ final class AircraftCards {
         .toList();
   }
 
-  private static Card toCard(Draft draft, List<TodoItem> items) {
+  private Card toCard(Draft draft, List<TodoItem> items) {
+    // A card must show everything that it acknowledges.
+    UnaryOperator<TodoItem> shown = each -> each.canBeAcknowledged() ? each : partFor(draft, each);
     List<EndangeredAircraft> aircraft = List.copyOf(draft.aircraft);
     return new Card(
-        draft.item,
+        shown.apply(draft.item),
         draft.cause,
-        List.copyOf(draft.joined),
+        draft.joined.stream().map(shown).toList(),
         aircraft,
         AreaCalls.of(draft.dangers().toList(), aircraft, draft.instructions, items));
+  }
+
+  /** Omits from an area warning the aircraft that do not concern a card, and have another. */
+  private TodoItem partFor(Draft draft, TodoItem item) {
+    if (item.kind() != ItemKind.PROXIMITY) {
+      return item;
+    }
+    Predicate<EndangeredAircraft> isOnCard =
+        one -> draft.aircraft.stream().anyMatch(each -> shareACard(each, one));
+    List<EndangeredAircraft> here = EndangeredAircraft.of(item).stream().filter(isOnCard).toList();
+    // The card of the flight whose airspace it is shows every intruder.
+    return here.stream().anyMatch(each -> each.track() == null)
+        ? item
+        : ProximityItems.withOnly(
+            item, aircraft -> here.stream().anyMatch(each -> aircraft.id().equals(each.track())));
   }
 
   private void addDanger(TodoItem danger) {
@@ -197,7 +217,7 @@ final class AircraftCards {
         items.stream().filter(each -> RelatedItems.mistimedFlight(each).isPresent()).toList();
     for (Draft draft : drafts) {
       if (RelatedItems.canFollowFromWrongTime(draft.item)) {
-        Set<String> flights = RelatedItems.flightsIn(draft.item, strips());
+        Set<String> flights = RelatedItems.flightsIn(partFor(draft, draft.item), strips());
         Stream.concat(
                 mistimed.stream()
                     .filter(each -> !joinedKeys.contains(each.key()))
@@ -226,14 +246,15 @@ final class AircraftCards {
             .filter(each -> each.section(page.now()) != TodoSection.ARRANGED)
             .toList();
     for (Draft draft : drafts) {
-      List<Set<String>> pairs =
-          draft.dangers().map(each -> RelatedItems.flightsIn(each, strips())).toList();
+      List<Predicate<List<String>>> pairs =
+          draft
+              .dangers()
+              .map(each -> RelatedItems.pairsIn(partFor(draft, each), strips()))
+              .toList();
       joinAsLines(
           draft,
           conflicts,
-          each ->
-              pairs.stream()
-                  .anyMatch(pair -> pair.containsAll(RelatedItems.flightsInConflict(each))));
+          each -> pairs.stream().anyMatch(pair -> pair.test(RelatedItems.flightsInConflict(each))));
     }
     Instant soon = page.now().plus(CONFLICT_PRESENCE);
     for (Draft draft : drafts) {

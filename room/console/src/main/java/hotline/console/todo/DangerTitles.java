@@ -58,11 +58,15 @@ public final class DangerTitles {
     List<Aircraft> first = aircraftOf(warning, isEntered);
     List<Aircraft> entering = isEntered ? aircraftOf(warning, false) : List.of();
     Sentence result =
-        Sentence.of(key, namesOf(first, "todo.area.ours"), area, TitleNames.party(warning.party()), first.size());
+        Sentence.of(
+            key,
+            namesOf(first, "todo.area.ours"),
+            area,
+            TitleNames.party(warning.party()),
+            first.size());
     return entering.isEmpty()
         ? result
-        : Sentence.of(
-            "todo.area.entering", result, namesOf(entering, "todo.area.ours.later"));
+        : Sentence.of("todo.area.entering", result, namesOf(entering, "todo.area.ours.later"));
   }
 
   private static List<Aircraft> aircraftOf(Warning warning, boolean inside) {

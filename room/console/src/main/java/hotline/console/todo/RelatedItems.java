@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds the flights that an item is about, and the dangers that it can cause. */
 final class RelatedItems {
@@ -44,6 +45,17 @@ final class RelatedItems {
       }
     }
     return flights;
+  }
+
+  /**
+   * Returns a test for whether a danger is between two flights. Two aircraft that are merely in the
+   * same airspace are not a pair.
+   */
+  static Predicate<List<String>> pairsIn(TodoItem danger, List<AircraftStrip> strips) {
+    Set<String> flights = flightsIn(danger, strips);
+    return pair ->
+        flights.containsAll(pair)
+            && (!(danger.subject() instanceof Warning area) || pair.contains(area.entity()));
   }
 
   /** Returns the ids of the flights that the strips of some aircraft name. */

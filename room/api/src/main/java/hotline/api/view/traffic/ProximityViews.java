@@ -66,6 +66,35 @@ public final class ProximityViews {
     public boolean concernsOurFlight() {
       return own && !keepOut && line == null;
     }
+
+    /** Returns the open warning that only the given aircraft, in order of entry, would raise. */
+    public Warning withAircraft(List<Intruder> some) {
+      return new Warning(
+          number,
+          revision,
+          some.stream().anyMatch(Intruder::inside) ? AlertState.CURRENT : AlertState.PREDICTED,
+          entity,
+          reference,
+          party,
+          own,
+          category,
+          label,
+          volume,
+          raised,
+          some.getFirst().entry(),
+          some.size(),
+          some,
+          alarm,
+          accepted,
+          acceptedBy,
+          quiet,
+          contactLost,
+          keepOut,
+          occurrence,
+          line,
+          strangers,
+          keepOutName);
+    }
   }
 
   /**
