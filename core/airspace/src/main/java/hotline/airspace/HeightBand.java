@@ -93,6 +93,16 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
     return outside <= -marginTenths ? OptionalLong.of(0) : OptionalLong.empty();
   }
 
+  /**
+   * Returns the smallest band that contains this band and {@code other}. A band in another datum is
+   * ignored, so the result is a summary, and must not be used to compare flights.
+   */
+  public HeightBand including(HeightBand other) {
+    return datum == other.datum
+        ? new HeightBand(datum, Math.min(floor, other.floor), Math.max(ceiling, other.ceiling))
+        : this;
+  }
+
   private static void requireValidMargin(long datumMarginFeet) {
     if (datumMarginFeet < 0 || datumMarginFeet > DATUM_MARGIN_MAX_FEET) {
       throw new IllegalArgumentException(

@@ -98,7 +98,7 @@ final class ConflictBuilder {
     VolumePair first = conflictingPairs.getFirst();
     HeightBand heights = first.conflictHeights();
     for (VolumePair pair : conflictingPairs) {
-      heights = enclosingBand(heights, pair.conflictHeights());
+      heights = heights.including(pair.conflictHeights());
     }
     AgreedMinima.Applied applied =
         conflictingPairs.stream()
@@ -137,19 +137,6 @@ final class ConflictBuilder {
       }
     }
     return List.copyOf(meetings);
-  }
-
-  /**
-   * Returns the smallest height band that contains both bands. The volumes of one notice may use
-   * different datums; in that case the first band is returned unchanged.
-   */
-  private static HeightBand enclosingBand(HeightBand first, HeightBand second) {
-    return first.datum() != second.datum()
-        ? first
-        : new HeightBand(
-            first.datum(),
-            Math.min(first.floor(), second.floor()),
-            Math.max(first.ceiling(), second.ceiling()));
   }
 
   /**

@@ -180,17 +180,11 @@ final class AlternativeRequests {
     if (isRoute && path != null) {
       return formatLevel(path);
     }
-    HeightBand enclosingBand = volumes.getFirst().volume().heights();
-    for (ExactVolume each : volumes) {
-      HeightBand band = each.volume().heights();
-      if (band.datum() == enclosingBand.datum()) {
-        enclosingBand =
-            new HeightBand(
-                enclosingBand.datum(),
-                Math.min(enclosingBand.floor(), band.floor()),
-                Math.max(enclosingBand.ceiling(), band.ceiling()));
-      }
-    }
-    return PlaceText.describeBand(enclosingBand).text();
+    return PlaceText.describeBand(
+            volumes.stream()
+                .map(each -> each.volume().heights())
+                .reduce(HeightBand::including)
+                .orElseThrow())
+        .text();
   }
 }

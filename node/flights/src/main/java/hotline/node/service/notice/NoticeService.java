@@ -356,7 +356,11 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         NoticeStatus.valueOf(notice.state().name()),
         notice.category(),
         own ? store.label(notice.entity()).orElse(null) : null,
-        PlaceText.describeBand(enclosingBand(notice.extents())),
+        PlaceText.describeBand(
+            notice.extents().stream()
+                .map(Extent::heights)
+                .reduce(HeightBand::including)
+                .orElseThrow()),
         start,
         Micros.toInstant(notice.endUs()),
         start.getEpochSecond() - now.getEpochSecond(),
@@ -467,23 +471,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
         null,
         null,
         null);
-  }
-
-  /**
-   * Returns the smallest height band that encloses the extents. Extents whose datum differs from
-   * that of the first extent are ignored.
-   */
-  private static HeightBand enclosingBand(List<Extent> extents) {
-    HeightBand first = extents.getFirst().heights();
-    long floor = first.floor();
-    long ceiling = first.ceiling();
-    for (Extent each : extents) {
-      if (each.heights().datum() == first.datum()) {
-        floor = Math.min(floor, each.heights().floor());
-        ceiling = Math.max(ceiling, each.heights().ceiling());
-      }
-    }
-    return new HeightBand(first.datum(), floor, ceiling);
   }
 
   /**

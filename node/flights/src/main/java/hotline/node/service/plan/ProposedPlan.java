@@ -195,7 +195,11 @@ record ProposedPlan(
             plannedMove.totalDisplacement().feet(),
             FlightAdvisor.timeShiftSeconds(plannedMove.totalDisplacement()),
             MovedLevels.asEntered(
-                PlaceText.describeBand(enclosingBand(moved)),
+                PlaceText.describeBand(
+                    moved.stream()
+                        .map(Volume::heights)
+                        .reduce(HeightBand::including)
+                        .orElseThrow()),
                 after,
                 entered.orElse(null),
                 plannedMove.displacement().feet(),
@@ -207,23 +211,6 @@ record ProposedPlan(
             false,
             stay == null ? null : StayMoves.describe(flight.airspace(), stay)),
         stay == null ? null : stay.stay());
-  }
-
-  /**
-   * Returns the smallest height band that encloses the volumes. Volumes whose datum differs from
-   * that of the first volume are ignored.
-   */
-  private static HeightBand enclosingBand(List<Volume> volumes) {
-    return volumes.stream()
-        .map(Volume::heights)
-        .reduce((all, next) ->
-            next.datum() != all.datum()
-                ? all
-                : new HeightBand(
-                    all.datum(),
-                    Math.min(all.floor(), next.floor()),
-                    Math.max(all.ceiling(), next.ceiling())))
-        .orElseThrow();
   }
 
   private static ConflictPair toConflictPair(MovableFlight flight, Notice other) {

@@ -83,11 +83,7 @@ final class RouteVolumes {
   static HeightBand enclosingBand(List<ExactVolume> blocks) {
     return blocks.stream()
         .map(block -> block.volume().heights())
-        .reduce((all, next) ->
-            new HeightBand(
-                all.datum(),
-                Math.min(all.floor(), next.floor()),
-                Math.max(all.ceiling(), next.ceiling())))
+        .reduce(HeightBand::including)
         .orElseThrow();
   }
 
