@@ -11,6 +11,7 @@ import hotline.simulator.sky.DayRoute.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What an officer of a {@link FlownDay} does when a pilot in the air asks for a change. */
@@ -37,8 +38,36 @@ final class DayChanges {
     return flight.entry.route().isSortie() && flight.isTakeOffReported && !flight.hasTurned();
   }
 
+  /**
+   * Returns whether a sortie can be changed on a day on which only its track shows that it flies.
+   */
+  boolean isTracked(DayFlight flight) {
+    return day.conduct == FlownDay.Conduct.CHANGING
+        && flight.entry.route().isSortie()
+        && day.isSeen(flight)
+        && day.nowS() > flight.track().takeOffS + DayDeclarations.FOLLOWING_S
+        && !flight.hasTurned();
+  }
+
   /** Checks a random change, and returns one of the options of the answer. */
   Optional<DayPress> change(DayFlight flight) {
+    return change(flight, options -> options.get(day.random.nextInt(options.size())));
+  }
+
+  /** Makes a random change whatever the answer says, and counts the airspace that is then ahead. */
+  Optional<DayPress> changeAtOnce(DayFlight flight) {
+    return change(flight, List::getLast)
+        .map(press ->
+            press.ifAccepted(_ -> {
+              FlightChange kind = Objects.requireNonNull(press.change()).kind();
+              day.count(
+                  DayAirspace.COUNT_PREFIX + kind,
+                  DayAirspace.productOf(flight.notice().volumes(), day.instantOf(day.nowS())));
+            }));
+  }
+
+  private Optional<DayPress> change(
+      DayFlight flight, Function<List<TakeOffOption>, TakeOffOption> choice) {
     NoticeRequest.ChangeInFlight request = draw(flight);
     var api = day.api(flight.party());
     Reply reply = api.submit(request);
@@ -49,7 +78,7 @@ final class DayChanges {
     }
     TakeOffAnswer answer =
         Objects.requireNonNull(api.departures().takeOff(flight.id()).orElseThrow().answer());
-    TakeOffOption option = answer.options().get(day.random.nextInt(answer.options().size()));
+    TakeOffOption option = choice.apply(answer.options());
     DayPress press =
         DayPress.of(
                 "%s, %s: %s %s %s"

@@ -10,7 +10,7 @@ import java.util.List;
  */
 record DayDeclarations(FlownDay day) {
   /** The time in which a node sees a take-off, and declares what follows from it. */
-  private static final int FOLLOWING_S = 90;
+  static final int FOLLOWING_S = 90;
 
   /** A delay that exceeds the buffer by less than 15 s is not declared. */
   private static final int TOLERANCE_S = 15;

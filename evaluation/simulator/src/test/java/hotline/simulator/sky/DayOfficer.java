@@ -56,11 +56,13 @@ final class DayOfficer {
     Predicate<DayFlight> inConflict = each -> each.isLive() && day.oracle.isMarked(each);
     Predicate<DayFlight> exact = each -> !each.entry.isBroad();
     Predicate<DayFlight> offPlan = in(NONCONFORMING).or(in(CONTINGENT));
+    var changes = new DayChanges(day);
     if (day.conduct != FlownDay.Conduct.BUSY) {
       return List.of(
           new FlightHabit(0, this::isToBeDeclared, moves::declare),
           new FlightHabit(0, this::isToBeMarked, this::markMeeting),
-          new FlightHabit(0, departures::isDue, departures::leaveUnreported));
+          new FlightHabit(0, departures::isDue, departures::leaveUnreported),
+          new FlightHabit(150, flying.and(exact).and(changes::isTracked), changes::changeAtOnce));
     }
     var arrangements = new DayArrangements(day, party);
     return List.of(
@@ -74,7 +76,7 @@ final class DayOfficer {
         new FlightHabit(60, flying.and(inConflict), moves::findMove),
         new FlightHabit(1_500, waiting.or(flying), moves::chooseOnBoard),
         new FlightHabit(900, flying, moves::acceptOffer),
-        new FlightHabit(300, flying.and(DayChanges::canChange), new DayChanges(day)::change),
+        new FlightHabit(300, flying.and(DayChanges::canChange), changes::change),
         new FlightHabit(400, inConflict, arrangements::propose),
         new FlightHabit(30, inConflict, arrangements::answer),
         new FlightHabit(1_500, inConflict, arrangements::end),

@@ -169,7 +169,7 @@ final class DayOracle {
     }
     return !flight.hasLeft()
         || flight.isTakeOffReported
-        || (flight.entry.isSeen()
+        || (day.isSeen(flight)
             && day.conduct != FlownDay.Conduct.SPOOFED
             && IntStream.range(track.takeOffS, nowS - TRACKING_S).anyMatch(track::isAirborneAt));
   }

@@ -69,7 +69,11 @@ final class FlownDay implements AutoCloseable {
     /** The officers only declare their flights, and the feeds show the aircraft. */
     HANDS_OFF,
     /** As before, but the aircraft are punctual and unseen, and the feeds show forged ones. */
-    SPOOFED
+    SPOOFED,
+    /**
+     * The feeds show every aircraft, and the officers only make the changes that pilots ask for.
+     */
+    CHANGING
   }
 
   private record Event(int second, Collection<DayFlight> flights, String text) {}
@@ -115,10 +119,13 @@ final class FlownDay implements AutoCloseable {
     while (nowS() < DURATION_S) {
       advance(STEP_S);
       oracle.watch();
-      if (conduct != Conduct.BUSY) {
+      if (conduct == Conduct.HANDS_OFF || conduct == Conduct.SPOOFED) {
         flights.forEach(new DayDeclarations(this)::judge);
       }
-      addFlightsAtShortNotice();
+      // These flights depend on the conflicts, and two builds must be compared on the same day.
+      if (conduct != Conduct.CHANGING) {
+        addFlightsAtShortNotice();
+      }
       work(officers.getFirst().nextPresses(), officers.getLast().nextPresses());
     }
   }
@@ -310,7 +317,11 @@ final class FlownDay implements AutoCloseable {
           ? forgedTracks.computeIfAbsent(flight, it -> it.trackFrom(it.plannedS + offsetS))
           : null;
     }
-    return flight.entry.isSeen() && flight.hasLeft() ? flight.track() : null;
+    return isSeen(flight) && flight.hasLeft() ? flight.track() : null;
+  }
+
+  boolean isSeen(DayFlight flight) {
+    return flight.entry.isSeen() || (conduct == Conduct.CHANGING && flight.entry.leader() == null);
   }
 
   private static Plot plot(int address, String callsign, Fix fix) {
@@ -381,7 +392,11 @@ final class FlownDay implements AutoCloseable {
   }
 
   void count(String what) {
-    counts.merge(what, 1, Integer::sum);
+    count(what, 1);
+  }
+
+  void count(String what, int amount) {
+    counts.merge(what, amount, Integer::sum);
   }
 
   /** Adds a line to the history of some flights, or of all if none is given. */

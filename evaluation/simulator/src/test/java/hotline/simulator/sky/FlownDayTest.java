@@ -52,6 +52,11 @@ class FlownDayTest {
     assertThat(playAll(FlownDay.Conduct.SPOOFED, 1)).containsKey("inside an amended flight");
   }
 
+  @Test
+  void trackedChangesTakeOnlyTheAirspaceThatTheyNeed() {
+    assertThat(playAll(FlownDay.Conduct.CHANGING, 2)).isNotEmpty();
+  }
+
   private static Map<String, Integer> playAll(FlownDay.Conduct conduct, int gateSeedCount) {
     Map<String, Integer> counts = new TreeMap<>();
     Map<String, Set<Long>> failingSeedsByRule = new TreeMap<>();
