@@ -3,5 +3,6 @@
 @param hotline.console.page.PageContext page
 @param hotline.api.view.FlightViews.Conflict conflict
 @if(page.offers(hotline.api.request.Right.SPEAK) && conflict.certainty() == Certainty.EXACT)
-  <a class="btn" href="${hotline.console.conflict.ArrangementPhrases.formUrl(conflict)}">${page.text(conflict.arranged() || conflict.awaitsOurAgreement() ? "arrangement.other-figures" : "arrange.title")}</a>
+  !{boolean hasEnded = conflict.arrangement() != null && conflict.arrangement().state() == hotline.api.view.ArrangementViews.ArrangementState.ENDED;}
+  <a class="btn" href="${hotline.console.conflict.ArrangementPhrases.formUrl(conflict)}">${page.text(conflict.arranged() || conflict.awaitsOurAgreement() ? "arrangement.other-figures" : hasEnded ? "arrangement.again" : "arrange.title")}</a>
 @endif

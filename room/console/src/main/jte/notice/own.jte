@@ -39,6 +39,7 @@
     @template.takeoff.change(page, notice)
     @if(notice.state() != NoticeStatus.CONTINGENT)
       <div class="row" data-key="off-plan">
+        @if(notice.phase().hasLeft() && NoticePage.trackedConformanceOf(page, notice.entity()).isPresent())@template.takeoff.asFlown(page, notice.entity(), "btn big")@endif
         @if(notice.state() != NoticeStatus.NONCONFORMING)
           @template.notice.state(page, notice, NoticeStatus.NONCONFORMING, page.text("flight.report.nonconforming"), "btn big")
         @endif

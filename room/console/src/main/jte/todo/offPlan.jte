@@ -10,5 +10,10 @@
     @template.part.fact(page.text("field.declared"), hotline.console.present.FlightText.of(page, notice).summary())
   </dl>
 @endif
+!{var tracked = flight.own() ? hotline.console.notice.NoticePage.trackedConformanceOf(page, flight.entity()).orElse(null) : null;}
+@if(tracked != null)
+  @template.takeoff.asFlown(page, flight.entity(), "btn")
+  @if(tracked.proposal() == hotline.api.view.NoticeStatus.ACTIVATED)@template.traffic.proposal(page, tracked)@endif
+@endif
 @if(!flight.own())@template.message.call(page, flight.party())@endif
 <a href="${page.noticeUrl(flight.entity())}">${page.text("todo.details")}</a>

@@ -4,6 +4,7 @@
 @param hotline.console.page.PageContext page
 @param StripViews.AircraftDanger danger
 <p>${page.localise(danger.words())}</p>
+@if(danger.concern() == StripViews.Concern.DEVIATION && danger.flight() != null)@template.takeoff.asFlown(page, danger.flight(), "btn go")@endif
 @if(danger.proposal() != null && danger.proposal() != NoticeStatus.ACTIVATED && !page.isReadOnly())
   @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif
   @template.traffic.report(page, danger.flight(), danger.proposal())

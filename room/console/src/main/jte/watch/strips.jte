@@ -53,6 +53,8 @@
           @if(row.notice() != null && page.offers(hotline.api.request.Right.SPEAK) && hotline.console.notice.NoticePage.canChangeInFlight(page, row.notice()))
             <a class="btn quiet" href="${page.noticeUrl(row.notice().entity())}#change">${page.text("change.heading")}</a>
           @endif
+          @if(row.concerns().contains(StripRow.Concern.DEVIATION) && row.notice() != null && row.track() != null)@template.takeoff.asFlown(page, row.notice().entity(), "btn")@endif
+          @if(row.mayBeScramble(page.now()))@template.traffic.scramble(page, strip)@endif
           @template.traffic.stripOffer(page, strip, "btn")
           @if(strip.state() == StripState.NOT_SEEN && strip.canBeReleased())@template.traffic.release(page, strip, "btn")@endif
         </div>

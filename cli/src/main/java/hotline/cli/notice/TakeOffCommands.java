@@ -53,7 +53,7 @@ abstract class TakeOffCommands extends GuidanceCommands {
           String reference,
       @Parameters(
               paramLabel = "CHANGE",
-              description = "One of: level, stay, leave, return, divert, declare.")
+              description = "One of: level, stay, leave, return, divert, declare, as-flown.")
           String change,
       @Option(names = "--level", paramLabel = "LEVEL", description = "The new level or band.")
           @Nullable String level,

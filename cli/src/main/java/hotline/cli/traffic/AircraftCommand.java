@@ -2,6 +2,7 @@ package hotline.cli.traffic;
 
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.request.NoticeRequest;
 import hotline.api.request.StripRequest;
 import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.AircraftStrip;
@@ -14,12 +15,13 @@ import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code hotline aircraft} commands, which list the strips and release aircraft. */
+/** The {@code hotline aircraft} commands, which list the strips and act on them. */
 @Command(
     name = "aircraft",
     description = "Lists this party's aircraft from take-off to landing, and releases them.")
@@ -51,6 +53,30 @@ public final class AircraftCommand {
       return new StripRequest.Release(
           names.stream().map(each -> find(strips, each)).toList(), post, officer);
     });
+  }
+
+  @Command(
+      description = {
+        "Declares and activates a sortie for an aircraft that is in the air without a flight.",
+        "It leads from the track to a stay at the given place, and back to the aircraft's base."
+      },
+      footer = "hotline aircraft scramble --data north QRA1 Thun FL160")
+  int scramble(
+      @Mixin NodeOptions node,
+      @Option(
+              names = "--category",
+              paramLabel = "CATEGORY",
+              description = "The flight's category. The default is the first in the terms.")
+          @Nullable String category,
+      @Parameters(
+              paramLabel = "AIRCRAFT",
+              description = "The number of a strip, or the name of its aircraft.")
+          String name,
+      @Parameters(paramLabel = "PLACE", description = "Where it is going.") String place,
+      @Parameters(paramLabel = "LEVEL", description = "Its level or band there.") String level) {
+    return node.submit(line ->
+        new NoticeRequest.Scramble(
+            find(line.ownAircraft().strips(), name), place, level, category));
   }
 
   @Command(

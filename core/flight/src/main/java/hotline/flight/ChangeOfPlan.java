@@ -3,8 +3,6 @@ package hotline.flight;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
-import hotline.airspace.Outline;
-import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -22,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * one.
  *
  * <p>The pilot begins the change within a minute, climbs or descends at the slowest rate or faster,
- * and flies straight to the next point of the new plan. Times are in microseconds.
+ * and makes a {@link DirectFlight} to the next point of the new plan. Times are in microseconds.
  *
  * @param earlier the volumes of the old plan, at the times at which the aircraft flies them
  * @param sighting where a trusted track shows the aircraft now, or null
@@ -49,25 +47,44 @@ public record ChangeOfPlan(
   /** How far an aircraft that keeps its level may be reported from it. */
   private static final long LEVEL_TOLERANCE_FEET = 200;
 
-  private static final long PIECE_MM = 10 * NM_MM;
-  private static final int PIECES_MAX = 12;
-  private static final long OUTLINE_MAX_MM = 60 * NM_MM;
   private static final int FLOWN_VOLUMES_MAX = 48;
 
   /**
    * An aircraft as a track shows it.
    *
    * @param pressureFeet null if it reports no level
+   * @param trackMillidegrees null if it reports no direction
    */
   public record Sighting(
       Position position,
       @Nullable Integer pressureFeet,
       long climbFeetPerMinute,
       double knots,
-      long ageUs) {}
+      @Nullable Integer trackMillidegrees,
+      boolean isTurning,
+      long ageUs) {
+    /** Returns whether the aircraft is flying towards a point. */
+    public boolean isHeadingFor(Position point) {
+      return !position.equals(point) && follows(position.initialBearingMillidegrees(point));
+    }
 
-  /** The point to which the aircraft flies next, with the half-width of its airspace there. */
-  private record Target(Position position, double knots, long halfWidthMm, long marginUs) {}
+    private boolean follows(long courseMillidegrees) {
+      return trackMillidegrees != null
+          && Math.abs(
+                  Math.IEEEremainder((double) (trackMillidegrees - courseMillidegrees), 360_000))
+              <= DirectFlight.COURSE_TOLERANCE_MILLIDEGREES;
+    }
+
+    /** Returns the aircraft at the place that it has reached now if it has flown straight on. */
+    public Sighting extrapolated() {
+      Position now =
+          trackMillidegrees == null
+              ? position
+              : position.toward(trackMillidegrees, distanceMm(knots, ageUs));
+      return new Sighting(
+          now, pressureFeet, climbFeetPerMinute, knots, trackMillidegrees, isTurning, 0);
+    }
+  }
 
   /** Returns whether the old plan has the aircraft anywhere, or a track shows it. */
   public boolean isUnderWay() {
@@ -82,45 +99,60 @@ public record ChangeOfPlan(
     List<ExactVolume> kept = missingFrom(next, Long.MIN_VALUE);
     List<ExactVolume> all =
         new ArrayList<>(kept.subList(Math.max(0, kept.size() - FLOWN_VOLUMES_MAX), kept.size()));
-    all.addAll(wayTo(next, null, /* isEntered= */ true));
+    all.addAll(wayTo(next, null, Long.MAX_VALUE, /* isEntered= */ true));
     return all;
   }
 
   /**
    * Returns the volumes to add to a sortie whose legs contain the part that has been flown.
    *
-   * @param turnsFrom where the aircraft may be when it turns to a new leg, or null if it does not
+   * @param turnsFrom where the plan has an aircraft that turns to a new leg; otherwise null
+   * @param marginUs the old plan's margin of time. The way needs no more, even if the new plan does
    */
-  public List<ExactVolume> additionsTo(FlownRoute next, @Nullable Circle turnsFrom) {
+  public List<ExactVolume> additionsTo(
+      FlownRoute next, @Nullable TurnStart turnsFrom, long marginUs) {
     return Stream.concat(
             missingFrom(next, nowUs).stream(),
-            wayTo(next, turnsFrom, /* isEntered= */ false).stream())
+            wayTo(next, turnsFrom, marginUs, /* isEntered= */ false).stream())
         .toList();
   }
 
   /**
    * Returns the further volumes for a sortie whose level changes. Its legs have the change at one
-   * point, but with a wide margin of time the aircraft may begin it far before or after that point.
+   * point, but an aircraft that is early or late begins it before or after that point.
    *
    * @param level the new level
-   * @param bufferUs the margin of time for which the legs themselves allow
    */
-  public List<ExactVolume> levelChangeWithinMargin(Sortie next, Heights level, long bufferUs) {
-    long marginUs = next.assumptions().timeMarginUs();
+  public List<ExactVolume> levelChangeWithinMargin(Sortie next, Heights level) {
     List<ExactVolume> present = during(earlier, fromUs, fromUs + REACTION_US);
-    if (marginUs <= bufferUs || present.isEmpty()) {
+    if (present.isEmpty()) {
       return List.of();
     }
     Heights from = presentHeights(present, null);
-    long arrivalUs = new Climb(from, next.assumptions().slowestFeetPerMinute(), level).arrivalUs();
-    return during(next.volumes(), fromUs, arrivalUs).stream()
-        .map(each ->
-            block(
-                each.volume().footprint(),
-                from.including(level, datumMarginFeet),
-                Math.max(fromUs, each.occupiedTimes().startUs()),
-                Math.min(arrivalUs + 2 * marginUs, each.occupiedTimes().endUs())))
-        .toList();
+    long feetPerMinute =
+        from.feetUpTo(level, datumMarginFeet) <= 0
+            ? next.rates().descentFeetPerMinute()
+            : level.feetUpTo(from, datumMarginFeet) <= 0
+                ? next.rates().climbFeetPerMinute()
+                : next.assumptions().slowestFeetPerMinute();
+    var climb = new Climb(from, feetPerMinute, level);
+    List<ExactVolume> planned = next.volumes();
+    List<ExactVolume> blocks = new ArrayList<>();
+    for (ExactVolume each : during(planned, fromUs, climb.arrivalUs())) {
+      long startUs = Math.max(fromUs, each.occupiedTimes().startUs());
+      // A late aircraft can reach the new level while it is still on a leg that has the old one.
+      boolean hasLevel =
+          PlannedHeights.of(each).including(level, 0).equals(PlannedHeights.of(each));
+      long endUs = climb.arrivalUs() + (hasLevel ? 0 : 2 * next.assumptions().timeMarginUs());
+      blocks.add(
+          block(
+              each.volume().footprint(),
+              climb.widen(level, startUs),
+              startUs,
+              Math.min(endUs, each.occupiedTimes().endUs())));
+    }
+    blocks.removeIf(each -> planned.stream().anyMatch(it -> contains(it, each)));
+    return blocks;
   }
 
   /**
@@ -178,7 +210,8 @@ public record ChangeOfPlan(
         && large.times().endUs() >= small.times().endUs();
   }
 
-  private List<ExactVolume> wayTo(FlownRoute next, @Nullable Circle turnsFrom, boolean isEntered) {
+  private List<ExactVolume> wayTo(
+      FlownRoute next, @Nullable TurnStart turnsFrom, long marginMaxUs, boolean isEntered) {
     List<ExactVolume> present = during(earlier, fromUs, fromUs + REACTION_US);
     List<ExactVolume> ahead = during(next.volumes(), fromUs, Long.MAX_VALUE);
     Sighting seen = fromUs == nowUs ? sighting : null;
@@ -189,21 +222,6 @@ public record ChangeOfPlan(
     }
     Heights heights = presentHeights(present, seen);
     List<ExactVolume> meanwhile = during(ahead, fromUs, fromUs + REACTION_US);
-    List<Footprint> places = footprintsOf(meanwhile);
-    boolean isOnRoute =
-        turnsFrom == null
-            && !places.isEmpty()
-            && (seen != null
-                ? FootprintEdges.contain(places, seen.position)
-                : footprintsOf(during(present, fromUs, fromUs + 1)).stream()
-                    .allMatch(each ->
-                        FootprintEdges.areAround(
-                            footprintsOf(
-                                during(
-                                    next.volumes(),
-                                    fromUs - 3 * MINUTE_US,
-                                    fromUs + 3 * MINUTE_US)),
-                            each)));
     long feetPerMinute =
         next.sortie() == null
             ? LevelChange.FEET_PER_MINUTE
@@ -229,19 +247,58 @@ public record ChangeOfPlan(
               startUs,
               Math.min(climb.arrivalUs(), each.occupiedTimes().endUs())));
     }
-    if (!isOnRoute) {
-      Target target = targetOf(next, ahead);
-      Circle start =
+    NextPoint target = NextPoint.of(next, ahead, fromUs, marginMaxUs, turnsFrom != null);
+    if (turnsFrom != null || !isOnRoute(next, target, present, seen)) {
+      TurnStart start =
           seen != null
-              ? new Circle(
-                  seen.position,
-                  distanceMm(seen.knots, REACTION_US + seen.ageUs)
-                      + Turn.of(Math.max(1, seen.knots), 180).overshootMm()
-                      + NM_MM)
-              : turnsFrom != null ? turnsFrom : FootprintEdges.circleAround(footprintsOf(present));
-      way.addAll(funnel(start, target, ahead, climb));
+              ? startOf(seen, turnsFrom, target, present)
+              : turnsFrom != null
+                  ? turnsFrom
+                  : TurnStart.within(FootprintEdges.circleAround(footprintsOf(present)));
+      way.addAll(directTo(target, start, seen == null ? 0 : seen.knots, ahead, climb));
     }
     return way;
+  }
+
+  /**
+   * Returns whether the aircraft needs no turn to follow the new plan. One that is over its new leg
+   * may still have to make the turn of an earlier change.
+   */
+  private boolean isOnRoute(
+      FlownRoute next, NextPoint target, List<ExactVolume> present, @Nullable Sighting seen) {
+    List<Footprint> places = footprintsOf(during(next.volumes(), fromUs, fromUs + REACTION_US));
+    if (places.isEmpty() || (seen != null && !FootprintEdges.contain(places, seen.position))) {
+      return false;
+    }
+    List<Footprint> nearby =
+        footprintsOf(during(next.volumes(), fromUs - 3 * MINUTE_US, fromUs + 3 * MINUTE_US));
+    return (seen != null && (!target.isTimed() || seen.isHeadingFor(target.position())))
+        || footprintsOf(during(present, fromUs, fromUs + 1)).stream()
+            .allMatch(each -> FootprintEdges.areAround(nearby, each));
+  }
+
+  /**
+   * Narrows the start of a turn by a track. The old plan counts only if the aircraft follows it.
+   */
+  private static TurnStart startOf(
+      Sighting seen, @Nullable TurnStart planned, NextPoint target, List<ExactVolume> present) {
+    long errorMm = 1 + distanceMm(seen.knots, seen.ageUs);
+    if (planned != null
+        && planned.staysInside()
+        && planned.area().contains(seen.position)
+        && planned.area().radiusMm() < errorMm + distanceMm(seen.knots, REACTION_US)) {
+      return planned;
+    }
+    Long course = planned == null ? null : planned.courseMillidegrees();
+    if (course == null
+        || seen.isTurning
+        || !seen.follows(course)
+        || !FootprintEdges.contain(footprintsOf(present), seen.position)) {
+      return TurnStart.from(new Circle(seen.position, errorMm));
+    }
+    // The aircraft may be on its way to the speed of the plan.
+    long driftMm = distanceMm(Math.abs(seen.knots - target.knots()), REACTION_US);
+    return new TurnStart(new Circle(seen.position, errorMm + driftMm), false, course);
   }
 
   private Heights presentHeights(List<ExactVolume> present, @Nullable Sighting seen) {
@@ -315,165 +372,83 @@ public record ChangeOfPlan(
     }
   }
 
-  /** Returns the end of the leg that the new plan has at present, or else its next area. */
-  private Target targetOf(FlownRoute next, List<ExactVolume> ahead) {
-    long atUs = fromUs + REACTION_US;
-    Sortie sortie = next.sortie();
-    for (int i = 0; sortie != null && i < sortie.legs().size(); i++) {
-      Sortie.Leg leg = sortie.legs().get(i);
-      if (!leg.isStay()
-          && leg.startUs() <= atUs
-          && (leg.endUs() > atUs || leg.startUs() >= fromUs)) {
-        Position from = i == 0 ? sortie.origin() : sortie.legs().get(i - 1).place();
-        return new Target(
-            leg.place(),
-            knotsOf(from, leg.place(), leg.endUs() - leg.startUs()),
-            halfWidthMm(ahead, leg.place()),
-            sortie.assumptions().timeMarginUs());
-      }
-    }
-    List<PathPoint> points =
-        ahead.stream()
-            .takeWhile(each -> each.path() != null)
-            .flatMap(each -> Objects.requireNonNull(each.path()).points().stream())
-            .distinct()
-            .toList();
-    if (points.size() < 2 || points.getFirst().timeUs() > atUs) {
-      Circle area = FootprintEdges.circleAround(List.of(ahead.getFirst().volume().footprint()));
-      return new Target(area.centre(), 0, 0, 0);
-    }
-    int end = 1;
-    while (end < points.size() - 1 && (points.get(end).timeUs() <= atUs || !turnsAt(points, end))) {
-      end++;
-    }
-    PathPoint from = points.get(end - 1);
-    PathPoint to = points.get(end);
-    return new Target(
-        to.position(),
-        knotsOf(from.position(), to.position(), to.timeUs() - from.timeUs()),
-        halfWidthMm(ahead, to.position()),
-        REACTION_US);
-  }
-
-  private static boolean turnsAt(List<PathPoint> points, int index) {
-    Position before = points.get(index - 1).position();
-    Position at = points.get(index).position();
-    Position after = points.get(index + 1).position();
-    return (double) before.distanceMm(after)
-        < 0.999 * (double) (before.distanceMm(at) + at.distanceMm(after));
-  }
-
-  /** Returns how far the corridor of the new plan reaches beyond a point of its centre line. */
-  private static long halfWidthMm(List<ExactVolume> ahead, Position point) {
-    return ahead.stream()
-        .flatMap(each ->
-            each.volume().footprint() instanceof Outline it && it.contains(point)
-                ? Stream.of(it)
-                : Stream.empty())
-        .flatMapToLong(each -> each.vertices().stream().mapToLong(point::distanceMm))
-        .min()
-        .orElse(NM_MM);
-  }
-
   /**
-   * Returns the blocks that contain every straight flight from a circle to the target. Without a
-   * speed, the aircraft may be anywhere in them until the slowest one has arrived.
+   * Returns the blocks that contain every direct flight to a point. Without a speed, the aircraft
+   * may be anywhere in them until the slowest one has passed.
    */
-  private List<ExactVolume> funnel(
-      Circle start, Target target, List<ExactVolume> ahead, Climb climb) {
-    long lengthMm = start.centre().distanceMm(target.position);
-    boolean isTimed = target.knots >= 1;
-    double knots = isTimed ? target.knots : SLOWEST_KNOTS;
-    long turnedUs = fromUs + REACTION_US + Turn.of(knots, 180).durationUs();
-    long count = Math.clamp(Math.ceilDiv(lengthMm, PIECE_MM), 1, PIECES_MAX);
+  private List<ExactVolume> directTo(
+      NextPoint target,
+      TurnStart start,
+      double presentKnots,
+      List<ExactVolume> ahead,
+      Climb climb) {
+    double knots = target.isTimed() ? target.knots() : SLOWEST_KNOTS;
+    var flight = new DirectFlight(start, target.position(), knots, presentKnots);
+    long beginsUs =
+        Math.min(ahead.getFirst().volume().times().startUs(), fromUs + FlightDelay.DELAY_MAX_US);
     List<ExactVolume> blocks = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      double begin = (double) i / (double) count;
-      double end = (i + 1.0) / (double) count;
+    for (DirectFlight.Strip strip : flight.strips(target.halfWidthMm())) {
       long startUs =
-          i == 0 || !isTimed
-              ? fromUs
-              : Math.max(
-                  fromUs,
-                  fromUs
-                      + durationUs(begin * (double) (lengthMm - start.radiusMm()), knots)
-                      - target.marginUs);
-      long endUs =
-          turnedUs
-              + durationUs(end * (double) (lengthMm + start.radiusMm()), knots)
-              + target.marginUs;
-      if (i == count - 1) {
+          fromUs + (target.isTimed() ? Math.max(0, strip.earliestUs() - target.marginUs()) : 0);
+      long endUs = fromUs + strip.latestUs() + target.marginUs();
+      if (strip.toGoMm() == 0) {
         // If the new plan begins later, the aircraft waits for it.
-        endUs =
-            Math.max(
-                endUs,
-                Math.min(
-                    ahead.getFirst().volume().times().startUs(),
-                    fromUs + FlightDelay.DELAY_MAX_US));
+        endUs = Math.max(endUs, beginsUs);
       }
-      // The levels of the plan depend on the distance to go, so those nearer to the target do not
-      // apply.
-      double toGoMm = (1 - end) * (double) (lengthMm - start.radiusMm());
-      List<ExactVolume> meanwhile = during(ahead, startUs, endUs);
-      List<ExactVolume> asFar =
-          meanwhile.stream()
-              .filter(each ->
-                  (double) FootprintEdges.reachMm(each.volume().footprint(), target.position)
-                      >= toGoMm)
-              .toList();
-      List<ExactVolume> planned = isTimed && !asFar.isEmpty() ? asFar : meanwhile;
-      Heights heights =
-          hullOf(
-              planned.isEmpty()
-                  ? List.of(
-                      startUs < ahead.getFirst().volume().times().startUs()
-                          ? ahead.getFirst()
-                          : ahead.getLast())
-                  : planned);
-      long halfWidthMm =
-          Math.max(
-              NM_MM,
-              Math.round(
-                  (1 - begin) * (double) start.radiusMm() + begin * (double) target.halfWidthMm));
-      blocks.add(
-          block(
-              around(
-                  FootprintEdges.between(start.centre(), target.position, begin),
-                  FootprintEdges.between(start.centre(), target.position, end),
-                  Math.max(halfWidthMm, target.halfWidthMm)),
-              climb.widen(heights, startUs),
-              startUs,
-              endUs));
+      Heights planned = heightsOver(strip, target, ahead, startUs, endUs);
+      blocks.add(block(strip.footprint(), climb.widen(planned, startUs), startUs, endUs));
+    }
+    // An aircraft that arrives early or late flies its last hold and its circuit then.
+    for (ExactVolume each : target.isLast() ? ahead : List.<ExactVolume>of()) {
+      TimeInterval times = each.volume().times();
+      if (each.volume().footprint() instanceof Circle it
+          && it.centre().equals(target.position())
+          && times.endUs() >= target.arrivalUs()) {
+        long aheadUs = fromUs - target.arrivalUs();
+        long startUs = Math.max(fromUs, times.startUs() + aheadUs + flight.earliestArrivalUs());
+        long endUs = times.endUs() + aheadUs + flight.latestArrivalUs();
+        blocks.add(
+            block(
+                it,
+                climb.widen(PlannedHeights.of(each), startUs),
+                startUs,
+                Math.max(startUs + 1, endUs)));
+      }
     }
     return blocks;
   }
 
-  private static Footprint around(Position from, Position to, long halfWidthMm) {
-    long lengthMm = from.distanceMm(to);
-    return lengthMm < NM_MM || lengthMm > OUTLINE_MAX_MM || 2 * halfWidthMm > OUTLINE_MAX_MM
-        ? new Circle(FootprintEdges.between(from, to, 0.5), halfWidthMm + lengthMm / 2)
-        : Outline.around(List.of(from, to), halfWidthMm);
-  }
-
   /**
-   * Returns where an aircraft that no track shows may be once it has turned from a leg.
-   *
-   * @param reachMm how far it may be from the given position when the change begins
+   * Returns the heights of the new plan that apply in a strip. A descent to the target depends on
+   * the distance to go, so the levels that the plan has only nearer to the target do not apply.
    */
-  public static Circle turningCircle(Position position, long reachMm, double knots) {
-    return new Circle(position, reachMm + Turn.of(knots, 180).overshootMm());
+  private Heights heightsOver(
+      DirectFlight.Strip strip,
+      NextPoint target,
+      List<ExactVolume> ahead,
+      long startUs,
+      long endUs) {
+    long untilUs =
+        target.isTimed()
+            ? Math.max(
+                target.startUs(),
+                target.arrivalUs() - durationUs((double) strip.toGoMm(), target.knots()))
+            : endUs;
+    List<ExactVolume> meanwhile =
+        during(ahead, Math.min(startUs, untilUs), Math.max(startUs, untilUs) + 1);
+    if (meanwhile.isEmpty()) {
+      boolean isBefore = startUs < ahead.getFirst().volume().times().startUs();
+      return PlannedHeights.of(isBefore ? ahead.getFirst() : ahead.getLast());
+    }
+    return hullOf(meanwhile);
   }
 
   public static long distanceMm(double knots, long us) {
     return Math.round(knots * NM_MM * (double) us / 3.6e9);
   }
 
-  private static long durationUs(double mm, double knots) {
+  static long durationUs(double mm, double knots) {
     return Math.round(3.6e9 * mm / NM_MM / knots);
-  }
-
-  private static double knotsOf(Position from, Position to, long us) {
-    return 3.6e9 * (double) from.distanceMm(to) / NM_MM / (double) Math.max(1, us);
   }
 
   private Heights hullOf(List<ExactVolume> volumes) {

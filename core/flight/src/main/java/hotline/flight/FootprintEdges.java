@@ -18,6 +18,9 @@ final class FootprintEdges {
    */
   private static final long TOLERANCE_MM = 500_000;
 
+  /** The greatest radius and buffer of an outline. A larger shape becomes a circle. */
+  private static final long OUTLINE_MAX_MM = 100_000_000;
+
   private FootprintEdges() {}
 
   private static List<Position> pointsOf(Footprint footprint) {
@@ -46,18 +49,37 @@ final class FootprintEdges {
         && footprints.getFirst() instanceof Circle circle) {
       return circle;
     }
-    List<Position> points = footprints.stream().flatMap(each -> pointsOf(each).stream()).toList();
+    return circleThrough(pointsOf(footprints));
+  }
+
+  private static List<Position> pointsOf(List<Footprint> footprints) {
+    return footprints.stream().flatMap(each -> pointsOf(each).stream()).toList();
+  }
+
+  /** Returns a convex footprint that contains at least one other. */
+  static Footprint around(List<Footprint> footprints) {
+    long bulgeMm =
+        footprints.stream()
+            .mapToLong(each -> each instanceof Circle it ? it.radiusMm() / 50 : 0)
+            .reduce(TOLERANCE_MM, Math::max);
+    return around(pointsOf(footprints), bulgeMm);
+  }
+
+  /** Returns a footprint that contains the convex hull of some points, with a buffer. */
+  static Footprint around(List<Position> points, long bufferMm) {
+    Circle circle = circleThrough(points);
+    return circle.radiusMm() > OUTLINE_MAX_MM || bufferMm > OUTLINE_MAX_MM
+        ? new Circle(circle.centre(), circle.radiusMm() + bufferMm)
+        : Outline.around(points, bufferMm);
+  }
+
+  private static Circle circleThrough(List<Position> points) {
     Position one = farthest(points, points.getFirst());
     Position other = farthest(points, one);
     Position centre = between(one, other, 0.5);
     // The edge of a circle bulges by 2 % between its points.
-    return new Circle(
-        centre, Math.round(1.02 * (double) centre.distanceMm(farthest(points, centre))));
-  }
-
-  /** Returns the greatest distance of a footprint's edge from a point. */
-  static long reachMm(Footprint footprint, Position from) {
-    return from.distanceMm(farthest(pointsOf(footprint), from));
+    long radiusMm = Math.round(1.02 * (double) centre.distanceMm(farthest(points, centre)));
+    return new Circle(centre, Math.max(1, radiusMm));
   }
 
   private static Position farthest(List<Position> points, Position from) {

@@ -13,11 +13,18 @@ record Turn(long overshootMm, long reachMm, long durationUs) {
   private static final double SIDEWAYS_MM_PER_SECOND_SQUARED = 9_807 * Math.tan(Math.toRadians(25));
   private static final double STANDARD_RADIANS_PER_SECOND = Math.toRadians(3);
 
+  static long radiusMm(double knots) {
+    return Math.round(radiusAt(knots * MM_PER_SECOND_PER_KNOT));
+  }
+
+  private static double radiusAt(double speed) {
+    return Math.max(
+        speed * speed / SIDEWAYS_MM_PER_SECOND_SQUARED, speed / STANDARD_RADIANS_PER_SECOND);
+  }
+
   static Turn of(double knots, double degrees) {
     double speed = knots * MM_PER_SECOND_PER_KNOT;
-    double radiusMm =
-        Math.max(
-            speed * speed / SIDEWAYS_MM_PER_SECOND_SQUARED, speed / STANDARD_RADIANS_PER_SECOND);
+    double radiusMm = radiusAt(speed);
     double angle = Math.toRadians(degrees);
     double overshootMm = radiusMm * (1 - Math.cos(angle));
     // The aircraft is parallel to the leg after the turn, and then converges with it at 30 degrees.

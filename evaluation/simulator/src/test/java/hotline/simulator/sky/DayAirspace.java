@@ -67,6 +67,14 @@ final class DayAirspace {
     return (int) Math.round(sum);
   }
 
+  static boolean contains(FlightViews.Volume volume, DayPlace place) {
+    return areaOf(volume).contains(eastNm(place.lat(), place.lng()), 60 * place.lat());
+  }
+
+  private static double eastNm(double lat, double lng) {
+    return 60 * (lng - SceneArea.ORIGIN_LNG) * Math.cos(Math.toRadians(lat));
+  }
+
   private static Box toBox(FlightViews.Volume volume, Instant from) {
     FlightViews.Band band = volume.band();
     return new Box(
@@ -82,8 +90,7 @@ final class DayAirspace {
     var outline = new Path2D.Double();
     for (int i = 0; i < latLng.size(); i += 2) {
       double lat = latLng.get(i) / 1e9;
-      double x =
-          60 * (latLng.get(i + 1) / 1e9 - SceneArea.ORIGIN_LNG) * Math.cos(Math.toRadians(lat));
+      double x = eastNm(lat, latLng.get(i + 1) / 1e9);
       Long radiusMm = volume.radiusMm();
       if (radiusMm != null) {
         double nm = radiusMm / 1_852e3;

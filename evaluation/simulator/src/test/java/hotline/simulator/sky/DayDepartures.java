@@ -29,7 +29,7 @@ final class DayDepartures {
   }
 
   boolean isDue(DayFlight flight) {
-    return flight.isLive()
+    return (flight.isLive() || flight.entry.isScramble())
         && !flight.hasLeft()
         && flight.entry.departure() != Departure.NEVER
         && day.nowS()

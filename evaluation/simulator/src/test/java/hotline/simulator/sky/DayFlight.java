@@ -39,6 +39,9 @@ final class DayFlight {
 
   boolean isMeetingIntended;
 
+  /** Whether the pilot cuts the first corner, or lets the orbit drift. */
+  boolean strays;
+
   private FlightViews.@Nullable Notice notice;
   private final List<Clearance> clearances = new ArrayList<>();
   private @Nullable Track flown;
@@ -117,7 +120,9 @@ final class DayFlight {
 
   /** Returns the track that the aircraft would fly if it left at the given time. */
   Track trackFrom(int takeOffS) {
-    return entry.pilot().fly(route, plannedS, takeOffS, clearances);
+    Track track =
+        entry.pilot().fly(strays ? route.withShortcut() : route, plannedS, takeOffS, clearances);
+    return strays ? entry.pilot().withDriftingOrbit(track, route) : track;
   }
 
   /** Returns the track that follows if nothing more is pressed, or null if there is none. */

@@ -62,6 +62,12 @@ final class DayOfficer {
           new FlightHabit(0, this::isToBeDeclared, moves::declare),
           new FlightHabit(0, this::isToBeMarked, this::markMeeting),
           new FlightHabit(0, departures::isDue, departures::leaveUnreported),
+          new FlightHabit(
+              0,
+              flying.and(exact).and(_ -> day.conduct == FlownDay.Conduct.STRAYING),
+              day.strays::answerDeviation),
+          new FlightHabit(
+              0, each -> each.hasLeft() && !each.isDeclared(), day.strays::declareScramble),
           new FlightHabit(150, flying.and(exact).and(changes::isTracked), changes::changeAtOnce));
     }
     var arrangements = new DayArrangements(day, party);

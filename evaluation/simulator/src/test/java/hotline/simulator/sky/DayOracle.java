@@ -121,6 +121,10 @@ final class DayOracle {
       day.count("loss: shown");
       return;
     }
+    if (Stream.of(one, other).anyMatch(each -> day.strays.wasOutsideSince(each, watchedUntilS))) {
+      day.count("loss: exempt, not yet declared as flown");
+      return;
+    }
     boolean isKnown =
         Stream.of(one.party(), other.party())
             .anyMatch(party ->

@@ -119,6 +119,20 @@ record DayPilot(
     return track;
   }
 
+  /**
+   * Lets an orbit drift by 1.5 NM a minute. The aircraft flies home from where that has taken it.
+   */
+  Track withDriftingOrbit(Track track, DayRoute route) {
+    for (Leg orbit : route.legs().stream().filter(each -> each.kind() == Kind.ORBIT).toList()) {
+      for (int i = (int) orbit.startS(); i < track.places.length; i++) {
+        double driftNm = (Math.min(i, orbit.endS()) - orbit.startS()) / 40;
+        double left = Math.min(1, (track.places.length - i) / (track.places.length - orbit.endS()));
+        track.places[i] = track.places[i].moved(orbitBearing, driftNm * left);
+      }
+    }
+    return track;
+  }
+
   /** Continues a track on another route, from the moment at which the pilot reacts to it. */
   Track flyOn(Track old, int toldS, DayRoute route, List<Level> levels) {
     int kept = (int) Math.min(toldS + reactionS, old.endS()) - old.takeOffS;

@@ -101,6 +101,17 @@ record DayRoute(boolean isSortie, int knots, int feetPerMinute, List<Leg> legs) 
     return moved;
   }
 
+  /** Returns a transit and an approach with their corner cut, and any other route as it is. */
+  DayRoute withShortcut() {
+    if (legs.size() != 2) {
+      return this;
+    }
+    Leg first = legs.getFirst();
+    return of(isSortie, knots, feetPerMinute)
+        .first(Kind.TRANSIT, first.from, first.from.towards(first.to, 0.4))
+        .to(Kind.APPROACH, legs.getLast().to);
+  }
+
   /** Returns the legs of a changed sortie. A landing is an approach without length, and a stop. */
   DayRoute changedTo(EnteredSortie sortie) {
     DayRoute route = of(true, knots, feetPerMinute);

@@ -54,6 +54,10 @@ final class DaySchedule {
       DayPilot pilot,
       @Nullable String leader,
       @Nullable String tanker) {
+    boolean isScramble() {
+      return declarationS == Integer.MAX_VALUE;
+    }
+
     Entry declaredAt(int second) {
       return new Entry(
           label, party, route, levels, second, takeOffS, lateS, departure, isBroad, isSeen, pilot,
@@ -193,6 +197,33 @@ final class DaySchedule {
       }
     }
     return Optional.empty();
+  }
+
+  /** Draws an exact flight with a corner, one with an orbit, and a fighter of North without any. */
+  List<Entry> drawStrays() {
+    return List.of(
+        drawStray("CUT1", pick("north", "south"), Mission.RLF, 0),
+        drawStray("DRIFT1", pick("north", "south"), Mission.HAWK, 0),
+        drawStray("QRA1", "north", Mission.HAWK, Integer.MAX_VALUE));
+  }
+
+  private Entry drawStray(String label, String party, Mission mission, int declarationS) {
+    var target = new Target(CENTRE.moved(random.nextInt(360), 30), 22_000, 0, random.nextInt(360));
+    Aimed aimed = routeThrough(mission, target);
+    return new Entry(
+        label,
+        party,
+        aimed.route,
+        aimed.levels,
+        declarationS,
+        random.nextInt(300, 900),
+        0,
+        Departure.UNREPORTED,
+        false,
+        true,
+        DayPilot.random(random),
+        null,
+        null);
   }
 
   boolean isFull() {

@@ -73,7 +73,12 @@ final class FlownDay implements AutoCloseable {
     /**
      * The feeds show every aircraft, and the officers only make the changes that pilots ask for.
      */
-    CHANGING
+    CHANGING,
+    /**
+     * The feeds show every aircraft. Pilots take shortcuts, orbits drift, and one aircraft is
+     * scrambled. The officers declare what is flown.
+     */
+    STRAYING
   }
 
   private record Event(int second, Collection<DayFlight> flights, String text) {}
@@ -82,6 +87,7 @@ final class FlownDay implements AutoCloseable {
   final RandomGenerator random;
   final List<DayFlight> flights = new ArrayList<>();
   final DayOracle oracle = new DayOracle(this);
+  final DayStrays strays = new DayStrays(this);
   final DayCautions cautions = new DayCautions(this);
   final List<Violation> violations = new ArrayList<>();
 
@@ -97,6 +103,7 @@ final class FlownDay implements AutoCloseable {
   private final Set<DayFlight> withProposedMove = new HashSet<>();
   private final Map<DayFlight, Track> forgedTracks = new HashMap<>();
   private int nextReportS;
+  private int judgedS;
 
   FlownDay(long seed, Conduct conduct) {
     this.conduct = conduct;
@@ -104,20 +111,41 @@ final class FlownDay implements AutoCloseable {
     random = new SplittableRandom(seed);
     schedule = new DaySchedule(random);
     schedule.entries().stream().map(DayFlight::new).forEach(flights::add);
+    Map<String, Object> settings = conduct == Conduct.STRAYING ? letPilotsStray() : Map.of();
     List<SkyFeed> feeds =
         PARTIES.stream()
             .map(each -> new SkyFeed(each, "adsb", FeedFormat.AIRCRAFT_JSON, 0, 0))
             .toList();
-    sky = new SimulatedSky(seed, feeds, List.of(), Map.of());
+    sky = new SimulatedSky(seed, feeds, List.of(), settings);
     sky.begin(List.of());
     PARTIES.forEach(each -> sky.machine(each).delayLoops(LOOP_DELAYS));
     zero = sky.machine("north").clock().instant().truncatedTo(ChronoUnit.MINUTES);
   }
 
+  /** Adds some strays, and returns the settings with which North knows its fighter and its base. */
+  private Map<String, Object> letPilotsStray() {
+    schedule.drawStrays().stream().map(DayFlight::new).forEach(flights::add);
+    // A formation cannot be declared as flown.
+    flights.stream()
+        .filter(each -> !each.entry.isBroad() && each.entry.leader() == null)
+        .filter(each -> flights.stream().noneMatch(it -> each.label().equals(it.entry.leader())))
+        .forEach(each -> each.strays = true);
+    DayFlight scramble = flights.getLast();
+    String base = scramble.route.legs().getFirst().from().typed();
+    return Map.of(
+        "aircraft", Map.of("ours", List.of(scramble.label())),
+        "bases", Map.of("home", Map.of("position", base, "elevation", DayRoute.GROUND_FT + " ft")));
+  }
+
   void play() {
     List<DayOfficer> officers = PARTIES.stream().map(each -> new DayOfficer(this, each)).toList();
     while (nowS() < DURATION_S) {
+      int beforeS = judgedS;
       advance(STEP_S);
+      judgedS = nowS();
+      if (conduct == Conduct.STRAYING) {
+        flights.forEach(each -> strays.judge(each, judgedS - beforeS));
+      }
       oracle.watch();
       if (conduct == Conduct.HANDS_OFF || conduct == Conduct.SPOOFED) {
         flights.forEach(new DayDeclarations(this)::judge);
@@ -254,7 +282,11 @@ final class FlownDay implements AutoCloseable {
         change != null || !flight.isDeclared() || notice.version() != flight.notice().version();
     boolean isChanged = isAmended || !flight.isIn(notice.state());
     flight.setNotice(notice);
-    if (isAmended) {
+    if (conduct == Conduct.STRAYING && flight.hasLeft()) {
+      // The flight follows the pilot, and not the other way round.
+      flight.declaredS =
+          secondOf(notices.enteredFlight(flight.id(), notice.version()).orElseThrow().start());
+    } else if (isAmended) {
       EnteredFlight entered = notices.enteredFlight(flight.id(), notice.version()).orElseThrow();
       flight.tellPilot(nowS(), secondOf(entered.start()), entered, change);
       note(
@@ -321,7 +353,8 @@ final class FlownDay implements AutoCloseable {
   }
 
   boolean isSeen(DayFlight flight) {
-    return flight.entry.isSeen() || (conduct == Conduct.CHANGING && flight.entry.leader() == null);
+    boolean showsAll = conduct == Conduct.CHANGING || conduct == Conduct.STRAYING;
+    return flight.entry.isSeen() || (showsAll && flight.entry.leader() == null);
   }
 
   private static Plot plot(int address, String callsign, Fix fix) {

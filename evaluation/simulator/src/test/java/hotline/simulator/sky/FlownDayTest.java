@@ -53,8 +53,18 @@ class FlownDayTest {
   }
 
   @Test
-  void trackedChangesTakeOnlyTheAirspaceThatTheyNeed() {
-    assertThat(playAll(FlownDay.Conduct.CHANGING, 2)).isNotEmpty();
+  void trackedChangesAreSafeAndTheirAirspaceIsCounted() {
+    assertThat(playAll(FlownDay.Conduct.CHANGING, 2))
+        .containsKeys("option: shown as clear", DayAirspace.COUNT_PREFIX + "DIVERT");
+  }
+
+  @Test
+  void shortcutsDriftingOrbitsAndAScrambleAreSoonDeclaredAsTheyFly() {
+    assertThat(playAll(FlownDay.Conduct.STRAYING, 2))
+        .containsKeys(
+            "press: Declare as-flown.direct",
+            "press: Declare as-flown.wider",
+            "press: Declare a scramble");
   }
 
   private static Map<String, Integer> playAll(FlownDay.Conduct conduct, int gateSeedCount) {

@@ -106,7 +106,7 @@ public final class FlightChangeStore {
         // The new leg replaces the rest of the sortie, and keeps the level at which it begins.
         case RETURN, DIVERT ->
             later.level.isEmpty() && atUs <= laterUs ? levelFrom(atUs) : Optional.empty();
-        case DECLARE -> Optional.of(this);
+        case DECLARE, AS_FLOWN -> Optional.of(this);
       };
     }
   }

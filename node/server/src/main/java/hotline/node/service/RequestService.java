@@ -41,6 +41,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.record.snapshot.PastStates;
 import hotline.node.service.boundary.BoundaryService;
 import hotline.node.service.boundary.OwnershipQuestions;
+import hotline.node.service.change.ScrambleService;
 import hotline.node.service.check.FlightCheckService;
 import hotline.node.service.common.RecordGaps;
 import hotline.node.service.common.ServiceContext;
@@ -140,6 +141,7 @@ public final class RequestService implements Closeable {
   final TakeOffList takeOffList;
   private final TakeOffService takeOffs;
   private final ClearanceService clearances;
+  private final ScrambleService scrambles;
   private final FlightFollower follower;
   private final TakeOffReports takeOffReports;
   final GuidanceService guidance;
@@ -302,6 +304,9 @@ public final class RequestService implements Closeable {
     var changes =
         new ChangeService(planner.advisor(), takeOffs, services.notices, planning, takeOffList);
     clearances = new ClearanceService(services.notices, planning, takeOffList, takeOffs, changes);
+    scrambles =
+        new ScrambleService(
+            context, store, services.notices, planning, flown.delays(), traffic::picture);
     follower =
         new FlightFollower(
             context,
@@ -469,6 +474,7 @@ public final class RequestService implements Closeable {
       case NoticeRequest.Retime late -> asFlown.retime(late);
       case NoticeRequest.Ready ready -> clearances.check(ready);
       case NoticeRequest.ChangeInFlight change -> clearances.check(change);
+      case NoticeRequest.Scramble scramble -> scrambles.declare(scramble);
       case NoticeRequest.AcceptTakeOff option -> clearances.accept(option);
       case NoticeRequest.CorrectTakeOff time -> takeOffReports.correct(time);
       case NoticeRequest.MarkMeeting meeting -> ownMeetings.mark(meeting);

@@ -37,6 +37,8 @@ final class SampleRequestBodies {
           Map.entry("post-notices-ready", ""),
           Map.entry("post-notices-take-off-time", "{\"at\": \"1230Z\"}"),
           Map.entry("post-notices-change", "{\"change\": \"STAY\", \"minutes\": 5}"),
+          Map.entry(
+              "post-notices-scramble", "{\"strip\": 1, \"place\": \"LSMP\", \"level\": \"FL160\"}"),
           Map.entry("post-notices-take-off", "{\"choice\": \"WAIT\"}"),
           Map.entry("post-notices-find-shift", ""),
           Map.entry("post-notices-find-moves", ""),

@@ -13,5 +13,7 @@ public enum FlightChange {
   /** Flies straight to another place, and lands there. */
   DIVERT,
   /** Declares an earlier change that the record has not accepted. */
-  DECLARE
+  DECLARE,
+  /** Takes the place, the level and the time from the track. The pilot has nothing to do. */
+  AS_FLOWN
 }

@@ -345,6 +345,22 @@ public sealed interface NoticeRequest extends Request {
   }
 
   /**
+   * Declares and activates a sortie for an aircraft that is in the air without a flight. Its start,
+   * speed and call sign come from its track, and its landing from its base.
+   *
+   * @param strip the number of the aircraft's strip
+   * @param place where it is going, and will stay
+   * @param level its level or band there
+   * @param category the flight's category, or null for the first in the terms
+   */
+  @Operation(
+      path = "/notices/scramble",
+      summary = "Declare a sortie for an aircraft that is in the air without a flight",
+      right = Right.SPEAK)
+  record Scramble(long strip, String place, String level, @Nullable String category)
+      implements NoticeRequest {}
+
+  /**
    * Accepts an option of the answer to {@link Ready} or {@link ChangeInFlight}. The option is
    * checked again, and is refused if it no longer holds.
    *

@@ -53,6 +53,14 @@ public final class FlightResponses {
               FlightBoard.originOf(page.request(), change.entity()));
       case NoticeRequest.AcceptTakeOff accept ->
           new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
+      case NoticeRequest.Scramble _ ->
+          new FormResponse(
+              named(
+                  page,
+                  Optional.ofNullable(reply.index())
+                      .flatMap(page.view().notices()::noticeDeclaredAt),
+                  reply),
+              origin);
       case NoticeRequest.MakeExact exact ->
           new FormResponse(
               named(page, page.findNotice(exact.entity()), reply), "/notices/" + exact.entity());

@@ -6,6 +6,7 @@ import hotline.api.query.LineApi;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.ConflictState;
+import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightStage;
 import hotline.api.view.FlightViews;
 import hotline.api.view.LineAction;
@@ -22,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,6 +65,35 @@ public final class NoticePage {
                 () -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
             .filter(each -> each.sortie() != null)
             .isPresent();
+  }
+
+  /** Returns whether a flight is a sortie, a route or a circle of this party that may have left. */
+  public static boolean canDeclareAsFlown(PageContext page, String entity) {
+    FlightViews.Notice notice =
+        IfRecordOpen.queryOrEmpty(() -> page.findNotice(entity)).orElse(null);
+    if (notice == null
+        || !notice.own()
+        || page.isReadOnly()
+        || notice.phase() == FlightStage.ON_GROUND) {
+      return false;
+    }
+    List<FlightViews.Volume> flown = notice.volumes();
+    return IfRecordOpen.queryOrEmpty(
+            () -> page.api().notices().enteredFlight(entity, notice.version()))
+        .filter(each ->
+            each.isRoute()
+                || (!each.where().isEmpty()
+                    && (notice.broad() != null
+                        || flown.stream().allMatch(it -> it.radiusMm() != null))))
+        .isPresent();
+  }
+
+  /** Returns the conformance of one of this party's flights, if a track shows its aircraft. */
+  public static Optional<ConformanceViews.Flight> trackedConformanceOf(
+      PageContext page, String entity) {
+    return page.api().ownAircraft().conformance().stream()
+        .filter(each -> each.entity().equals(entity) && each.aircraft() != null)
+        .findAny();
   }
 
   /**

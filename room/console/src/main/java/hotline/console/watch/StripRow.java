@@ -23,6 +23,7 @@ import hotline.console.traffic.AfterThePass;
 import hotline.console.traffic.PredictedPass;
 import hotline.console.traffic.TrafficText;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -292,6 +293,17 @@ public record StripRow(
     if (aircraft != null && concern != null) {
       concerns.computeIfAbsent(aircraft.id(), _ -> EnumSet.noneOf(Concern.class)).add(concern);
     }
+  }
+
+  /** Returns whether the aircraft is seen in the air, and has no flight that is active or due. */
+  public boolean mayBeScramble(Instant now) {
+    StripViews.StripFlight flight = strip.flight();
+    return strip.state() == StripState.AIRBORNE
+        && strip.offer() == null
+        && (flight == null
+            || flight.state() == NoticeStatus.ENDED
+            || (flight.state() == NoticeStatus.ACCEPTED
+                && (notice == null || notice.start().isAfter(now.plus(Duration.ofHours(1))))));
   }
 
   /** Returns what a press on the row selects on the map, or null. */

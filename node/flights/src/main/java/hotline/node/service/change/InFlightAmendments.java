@@ -13,10 +13,14 @@ import hotline.flight.FlightDelay;
 import hotline.flight.FlownRoute;
 import hotline.flight.Itinerary;
 import hotline.flight.Sortie;
+import hotline.flight.SortieBuilder.Clauses;
 import hotline.flight.TerrainCheck;
 import hotline.flight.Timing;
+import hotline.flight.life.FlightFact;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeBody;
+import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.LevelAllocation;
@@ -37,12 +41,16 @@ import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.WaitingNotices;
 import hotline.node.service.sortie.SortieSteps;
+import hotline.planner.Displacement;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Prepares, stores and signs the changes of sorties that are flying. This class is thread-safe. */
@@ -54,6 +62,8 @@ public final class InFlightAmendments {
    * @param amends whether other parties see it
    * @param instruction null if the pilot has nothing to do
    * @param assumption what the change assumes against the plan, or an empty sentence
+   * @param findings what the track shows against the plan, if the change follows the track
+   * @param details what follows from those findings, in figures that vary from moment to moment
    */
   public record Option(
       long atUs,
@@ -61,7 +71,9 @@ public final class InFlightAmendments {
       boolean amends,
       NoticeRequest.@Nullable Route entered,
       @Nullable Instruction instruction,
-      Sentence assumption) {}
+      Sentence assumption,
+      List<Sentence> findings,
+      List<Sentence> details) {}
 
   private final SigningContext context;
   private final PrivateStore store;
@@ -103,9 +115,10 @@ public final class InFlightAmendments {
           .equals(flown.latestVersionOf(flight))) {
         throw new BadInput("notice.amendment-waits");
       }
-      return new Option(atUs, latest, true, null, null, Sentence.EMPTY);
+      return new Option(atUs, latest, true, null, null, Sentence.EMPTY, List.of(), List.of());
     }
-    if (latest.flown().sortie() == null) {
+    boolean followsTrack = request.change() == FlightChange.AS_FLOWN;
+    if (latest.flown().sortie() == null && !followsTrack) {
       throw new BadInput("change.no-legs");
     }
     if (!flown.phaseOf(flight).mayHaveLeft()) {
@@ -114,6 +127,9 @@ public final class InFlightAmendments {
     MeasuredDelays.Delay measured = flown.measurements().byFlight().get(flight.entity());
     if (measured != null && Math.abs(measured.us()) > FlightDelay.DELAY_MAX_US) {
       throw new BadInput("change.far-off-time");
+    }
+    if (followsTrack) {
+      return optionAsFlown(flight, signed, latest, nowUs, terms);
     }
     Itinerary.Progress progress = progressOf(flight, latest);
     FlownRoute real = asFlown(flight, latest, progress, terms);
@@ -125,39 +141,118 @@ public final class InFlightAmendments {
             nowUs,
             atUs,
             context.bandReader(),
-            terms);
-    SortieChange.Result changed = change.apply(changesOf(flight, nowUs).hasPendingLevel(nowUs));
+            Clauses.of(terms));
+    SortieChange.Result changed =
+        change.apply(
+            changesOf(flight, nowUs).hasPendingLevel(nowUs),
+            latest.flown().appended().stream()
+                .anyMatch(each -> each.volume().times().endUs() > atUs));
     // The old plan includes the way of an earlier change, which the aircraft may still be flying.
     FlownRoute earlier = FlownRoute.of(changed.flown()).followedBy(latest.flown().appended());
     FlownRoute next = FlownRoute.of(changed.next());
-    boolean isOnGround = changed.instruction().isOnGround();
-
-    List<ExactVolume> way = new ArrayList<>();
-    if (!isOnGround) {
-      ChangeOfPlan moment =
-          flown
-              .changeOf(flight, earlier.volumes(), atUs, terms)
-              .orElseThrow(() -> new BadInput("change.not-flying"));
-      way.addAll(moment.additionsTo(next, changed.turnsFrom()));
-      change
-          .newLevel()
-          .ifPresent(level -> {
-            way.addAll(
-                moment.levelChangeWithinMargin(
-                    changed.next(), level, terms.separation().bufferTimeUs()));
-            way.addAll(moment.pendingWayOn(next, latest.flown().appended()));
-          });
-    }
-    FlightAirspace airspace =
-        signed.changedInFlight(next.followedBy(way), terms.separation().datumMarginFt());
-    FlightReader.requireAllowedCount(airspace, terms);
+    List<ExactVolume> way =
+        changed.instruction().isOnGround()
+            ? List.of()
+            : changed.way(
+                flown
+                    .changeOf(flight, earlier.volumes(), atUs, terms)
+                    .orElseThrow(() -> new BadInput("change.not-flying")),
+                latest.flown().appended());
+    FlightAirspace airspace = withWay(signed, next, way, terms);
     return new Option(
         atUs,
         airspace,
         !airspace.declared().equals(signed.declared()),
         changed.entered(),
         changed.instruction(),
-        change.assumption());
+        change.assumption(),
+        List.of(),
+        List.of());
+  }
+
+  private static FlightAirspace withWay(
+      FlightAirspace signed, FlownRoute next, List<ExactVolume> way, Terms terms) {
+    FlightAirspace airspace =
+        signed.changedInFlight(
+            next.followedBy(FlightReader.fitted(way, next, signed.isBroad(), terms)),
+            terms.separation().datumMarginFt());
+    FlightReader.requireAllowedCount(airspace, terms);
+    return airspace;
+  }
+
+  /** Returns the change that follows a flight's track. A route or a circle becomes a sortie. */
+  private Option optionAsFlown(
+      Notice flight, FlightAirspace signed, FlightAirspace latest, long nowUs, Terms terms) {
+    ChangeOfPlan.Sighting sighting =
+        flown
+            .delays()
+            .sightingOf(flight.entity())
+            .orElseThrow(() -> new BadInput("as-flown.no-track"));
+    FlownRoute route = latest.flown();
+    Itinerary.Progress progress = progressOf(flight, latest);
+    Sortie planned = route.sortie() != null ? route.sortie() : legsOf(flight, latest, terms);
+    long delayUs =
+        progress == null
+            ? 0
+            : FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
+    Sortie real =
+        planned.moved(new Displacement(0, delayUs), Sortie.BEFORE_FLIGHT_US).orElse(planned);
+    AsFlownChange.Result changed =
+        new AsFlownChange(real, sighting, nowUs, context.bandReader(), Clauses.of(terms))
+            .apply(route.sortie() == null ? OptionalInt.empty() : lastSeenLeg(flight, progress));
+    Changes made = changesOf(flight, nowUs);
+    if (made.hasPhrase()
+        || (!changed.keepsLegs() && made.told().stream().anyMatch(each -> each.atUs() > nowUs))) {
+      throw new BadInput("as-flown.instruction");
+    }
+    long marginUs = planned.assumptions().timeMarginUs();
+    List<Sentence> findings = changed.findings();
+    if (findings.isEmpty()) {
+      boolean isOffTime = Math.abs(changed.next().endUs() - planned.endUs()) > marginUs;
+      if (!isOffTime && !flight.state().isDeviating()) {
+        throw new BadInput("as-flown.as-declared");
+      }
+      findings = List.of(Sentence.of("as-flown.on-route"));
+    }
+    FlownRoute next = FlownRoute.of(changed.next());
+    List<ExactVolume> way =
+        flown
+            .changeOf(flight, FlightDelay.delayed(route.volumes(), delayUs), nowUs, terms)
+            .orElseThrow(() -> new BadInput("as-flown.no-track"))
+            .additionsTo(next, changed.turnsFrom(), marginUs);
+    FlightAirspace airspace = withWay(signed, next, way, terms);
+    Sentence end =
+        Sentence.of(
+            "as-flown.ends",
+            Micros.toInstant(changed.next().endUs()).truncatedTo(ChronoUnit.MINUTES));
+    return new Option(
+        nowUs,
+        airspace,
+        !airspace.declared().equals(signed.declared()),
+        null,
+        null,
+        Sentence.EMPTY,
+        findings,
+        Stream.of(changed.radius(), end).filter(each -> !each.isEmpty()).toList());
+  }
+
+  private Sortie legsOf(Notice flight, FlightAirspace airspace, Terms terms) {
+    return notices
+        .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
+        .filter(_ -> !airspace.hasLostRoute())
+        .flatMap(
+            it -> SortieSteps.legsOf(it, airspace.flown(), context.bandReader(), Clauses.of(terms)))
+        .orElseThrow(() -> new BadInput("as-flown.no-legs"));
+  }
+
+  private OptionalInt lastSeenLeg(Notice flight, Itinerary.@Nullable Progress progress) {
+    FlightFact.Seen seen = notices.lives().lifeOf(flight.entity()).seen();
+    if (progress != null) {
+      return OptionalInt.of(progress.leg());
+    }
+    return seen != null && seen.version() == flown.latestVersionOf(flight).version()
+        ? OptionalInt.of(seen.leg())
+        : OptionalInt.empty();
   }
 
   /**
@@ -204,7 +299,7 @@ public final class InFlightAmendments {
             && switch (instruction.change()) {
               case LEVEL -> instruction.climbs() <= 0;
               case RETURN, DIVERT -> true;
-              case STAY, LEAVE, DECLARE -> false;
+              case STAY, LEAVE, DECLARE, AS_FLOWN -> false;
             };
     if (isNewGround && terrainAhead(option.airspace, terms).isLowOverUnknownTerrain()) {
       cautions.add(Sentence.of("change.caution.terrain"));
@@ -242,7 +337,7 @@ public final class InFlightAmendments {
                 nowUs,
                 nowUs,
                 context.bandReader(),
-                terms)
+                Clauses.of(terms))
             .hasStayToLeave();
   }
 
@@ -319,8 +414,10 @@ public final class InFlightAmendments {
               it ->
                   UntoldChanges.stillValid(it, flight, notices, nowUs)
                       .followedBy(option.instruction, ref.version(), nowUs));
+      boolean returns = !option.findings.isEmpty() && flight.state() == NoticeState.NONCONFORMING;
       if (!option.amends) {
-        return Reply.ok(Sentence.of("change.stored"));
+        Reply stored = Reply.ok(Sentence.of(returns ? "as-flown.stored" : "change.stored"));
+        return returns ? followedByActivation(stored, id, ref.version(), notices) : stored;
       }
       if (DeclaredExtents.isRefusedBySuspension(
           context, flight, option.airspace.declared(), terms)) {
@@ -339,6 +436,8 @@ public final class InFlightAmendments {
               context.statements()::submit);
       if (!reply.done()) {
         store.flightChanges().update(id, _ -> earlier);
+      } else if (returns) {
+        reply = followedByActivation(reply, id, ref.version(), notices);
       }
       return reply.state() == Reply.State.QUEUED
           ? reply.withState(
@@ -347,5 +446,19 @@ public final class InFlightAmendments {
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }
+  }
+
+  /** Reports a flight as flying as declared, and adds the reason to a reply if that is refused. */
+  static Reply followedByActivation(
+      Reply reply, EntityId flight, long version, NoticeService notices) {
+    Reply activation =
+        notices.submit(new NoticeBody.ChangeState(flight, version, NoticeState.ACTIVATED));
+    return activation.done()
+        ? reply
+        : reply.withState(
+            reply.state(),
+            reply
+                .sentence()
+                .followedBy(Sentence.of("as-flown.not-activated", activation.sentence())));
   }
 }

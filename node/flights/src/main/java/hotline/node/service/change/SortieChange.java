@@ -15,16 +15,19 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredSortie.Kind;
 import hotline.flight.ChangeOfPlan;
 import hotline.flight.FlightDelay;
+import hotline.flight.FlownRoute;
 import hotline.flight.Heights;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
-import hotline.line.terms.Terms;
+import hotline.flight.TurnStart;
+import hotline.line.commitment.ExactVolume;
 import hotline.node.own.FlightChangeStore.Instruction;
 import hotline.node.own.FlightChangeStore.Resumption;
 import hotline.node.service.sortie.SortieSteps;
 import hotline.node.service.sortie.SortieSteps.Step;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 final class SortieChange {
   private static final long SECOND_US = 1_000_000;
   private static final long MINUTE_US = 60 * SECOND_US;
-  private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
   private static final long MINUTES_MAX = 12 * 60;
 
   /** A leg is not divided this near to its ends. */
@@ -49,25 +51,49 @@ final class SortieChange {
   /** A stay that has ended this recently is the one that an officer lengthens. */
   private static final long RECENT_STAY_US = 10 * MINUTE_US;
 
-  /** The radius in which an aircraft loses height over a field that it reaches too high. */
-  private static final String HOLD_RADIUS = "8 NM";
-
   /**
    * A changed sortie.
    *
    * @param flown the sortie as the aircraft flies it until the change
-   * @param turnsFrom where the aircraft may be when it turns to a new leg, or null if it does not
+   * @param turnsFrom where the plan has an aircraft that turns to a new leg; otherwise null
+   * @param newLevel the heights to which the present leg or stay changes, or null
    */
   record Result(
       Sortie flown,
       Sortie next,
       NoticeRequest.Route entered,
-      @Nullable Circle turnsFrom,
-      Instruction instruction) {}
+      @Nullable TurnStart turnsFrom,
+      Instruction instruction,
+      @Nullable Heights newLevel) {
+    Result(
+        Sortie flown,
+        Sortie next,
+        NoticeRequest.Route entered,
+        @Nullable TurnStart turnsFrom,
+        Instruction instruction) {
+      this(flown, next, entered, turnsFrom, instruction, null);
+    }
+
+    /**
+     * Returns the volumes that the new legs lack.
+     *
+     * @param appended the volumes that earlier changes have added
+     */
+    List<ExactVolume> way(ChangeOfPlan moment, List<ExactVolume> appended) {
+      FlownRoute route = FlownRoute.of(next);
+      List<ExactVolume> way =
+          new ArrayList<>(moment.additionsTo(route, turnsFrom, flown.assumptions().timeMarginUs()));
+      if (newLevel != null) {
+        way.addAll(moment.levelChangeWithinMargin(next, newLevel));
+        way.addAll(moment.pendingWayOn(route, appended));
+      }
+      return way;
+    }
+  }
 
   private final NoticeRequest.ChangeInFlight request;
   private final BandReader bands;
-  private final Terms terms;
+  private final SortieBuilder.Clauses terms;
   private final long nowUs;
   private final long atUs;
   private final int firstPossibleLeg;
@@ -75,7 +101,7 @@ final class SortieChange {
   private final List<Step> steps;
   private Sortie flown;
   private boolean expectsOtherLevel;
-  private @Nullable Heights newLevel;
+  private boolean hasEarlierWay;
   private Sentence assumption = Sentence.EMPTY;
 
   /**
@@ -91,7 +117,7 @@ final class SortieChange {
       long nowUs,
       long atUs,
       BandReader bands,
-      Terms terms) {
+      SortieBuilder.Clauses terms) {
     this.request = request;
     this.flown = flown;
     this.firstPossibleLeg = firstPossibleLeg;
@@ -101,11 +127,6 @@ final class SortieChange {
     this.terms = terms;
     edited = new SortieSteps(flown, bands.input());
     steps = edited.steps;
-  }
-
-  /** Returns the heights to which {@link #apply} has changed the level, if it has. */
-  Optional<Heights> newLevel() {
-    return Optional.ofNullable(newLevel);
   }
 
   /** Returns what {@link #apply} has assumed against the plan, or an empty sentence. */
@@ -119,7 +140,7 @@ final class SortieChange {
    */
   boolean hasStayToLeave() {
     return findStay(FlightDelay.DELAY_MAX_US)
-        .filter(it -> endOfStay(it) < steps.size() - 1)
+        .filter(it -> edited.endOfStay(it) < steps.size() - 1)
         .isPresent();
   }
 
@@ -128,9 +149,11 @@ final class SortieChange {
    *
    * @param expectsOtherLevel whether the pilot has been given a level for later, so that a
    *     diversion has to name the level that it keeps
+   * @param hasEarlierWay whether the aircraft may be on the way of an earlier change
    */
-  Result apply(boolean expectsOtherLevel) {
+  Result apply(boolean expectsOtherLevel, boolean hasEarlierWay) {
     this.expectsOtherLevel = expectsOtherLevel;
+    this.hasEarlierWay = hasEarlierWay;
     return switch (request.change()) {
       case LEVEL -> changeLevel();
       case STAY -> stayLonger();
@@ -141,18 +164,19 @@ final class SortieChange {
               steps.getLast().position(),
               steps.getLast().kind() == Kind.LANDING ? steps.getLast().detail() : null);
       case DIVERT -> divert();
-      case DECLARE -> throw new BadInput("change.nothing-to-declare");
+      case DECLARE, AS_FLOWN -> throw new BadInput("change.nothing-to-declare");
     };
   }
 
   private Result changeLevel() {
     String level = TypedLevel.require(request.level(), bands);
     int present = presentAirborneLeg();
-    if (legAt(atUs) > endOfStay(present)) {
+    if (legAt(atUs) > edited.endOfStay(present)) {
       throw new BadInput("change.not-flying");
     }
     int first = divide(legAt(atUs));
-    int last = Boolean.TRUE.equals(request.laterLegs()) ? steps.size() - 1 : endOfStay(first);
+    int last =
+        Boolean.TRUE.equals(request.laterLegs()) ? steps.size() - 1 : edited.endOfStay(first);
 
     if (steps.subList(first, last + 1).stream().allMatch(each -> each.at(level).equals(each))) {
       throw new BadInput("change.same-level", level);
@@ -160,8 +184,19 @@ final class SortieChange {
     IntStream.rangeClosed(first, last).forEach(i -> steps.set(i, steps.get(i).at(level)));
     Resumption resumes = resumptionAfter(last, level);
     Sortie next = buildWithRoomToLand(first);
-    newLevel = first == 0 ? null : next.changes().get(first - 1).to();
-    return result(next, null, level, directionOf(next, first), "", resumes);
+    var instruction =
+        new Instruction(
+            FlightChange.LEVEL,
+            laterUs(),
+            level,
+            directionOf(next, first),
+            "",
+            0,
+            false,
+            resumes,
+            null);
+    Heights heights = first == 0 ? null : next.changes().get(first - 1).to();
+    return new Result(flown, next, edited.toRoute(), null, instruction, heights);
   }
 
   private @Nullable Resumption resumptionAfter(int last, String level) {
@@ -207,7 +242,7 @@ final class SortieChange {
       throw new BadInput("change.minutes", MINUTES_MAX);
     }
     int stay =
-        endOfStay(
+        edited.endOfStay(
             findStay(RECENT_STAY_US)
                 .or(() -> stays().filter(i -> flown.legs().get(i).startUs() > nowUs).findFirst())
                 .orElseThrow(() -> new BadInput("change.no-stay")));
@@ -238,7 +273,7 @@ final class SortieChange {
   private Result leave() {
     int found =
         findStay(FlightDelay.DELAY_MAX_US).orElseThrow(() -> new BadInput("change.no-stay"));
-    int last = endOfStay(found);
+    int last = edited.endOfStay(found);
     if (last == steps.size() - 1) {
       throw new BadInput("change.no-next-leg");
     }
@@ -262,20 +297,25 @@ final class SortieChange {
     if (following.kind() != Kind.TRANSIT) {
       return departure(buildWithRoomToLand(divide(stay)), null, left, following);
     }
-    // The aircraft sets out from anywhere in its circle, and so is early or late on all later legs.
-    double knots = TypedSpeed.parseKnots(following.detail());
-    Circle start =
-        ChangeOfPlan.turningCircle(left.position(), TypedDistance.mm(left.detail()), knots);
-    long marginUs =
-        SortieBuilder.flightTimeUs(start.radiusMm(), knots) + ChangeOfPlan.REACTION_US / 2;
-    if (marginUs > flown.assumptions().timeMarginUs()) {
-      edited.options.put(
-          Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
+    long radiusMm = TypedDistance.mm(left.detail());
+    if (steps.stream().skip(stay + 2L).anyMatch(each -> each.kind() == Kind.TRANSIT)) {
+      // The aircraft sets out from anywhere in its circle, and with any turn. The way protects that
+      // as far as the next point, and the margin of time does so on the later legs.
+      double knots = TypedSpeed.parseKnots(following.detail());
+      long halfTurnUs = TurnStart.fullTurnUs(knots) / 2;
+      long marginUs =
+          SortieBuilder.flightTimeUs(radiusMm, knots) + halfTurnUs + ChangeOfPlan.REACTION_US / 2;
+      steps.set(stay, left.lasting(steps.get(stay).durationUs() + halfTurnUs));
+      if (marginUs > flown.assumptions().timeMarginUs()) {
+        edited.options.put(
+            Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
+      }
     }
+    TurnStart start = TurnStart.within(new Circle(left.position(), radiusMm));
     return departure(buildWithRoomToLand(stay + 1), start, left, following);
   }
 
-  private Result departure(Sortie next, @Nullable Circle turnsFrom, Step left, Step following) {
+  private Result departure(Sortie next, @Nullable TurnStart turnsFrom, Step left, Step following) {
     return new Result(
         flown,
         next,
@@ -301,7 +341,7 @@ final class SortieChange {
    */
   private Result flyTo(String place, Position position, @Nullable String elevation) {
     int present = presentAirborneLeg();
-    if (legAt(atUs) > endOfStay(present)) {
+    if (legAt(atUs) > edited.endOfStay(present)) {
       throw new BadInput("change.not-flying");
     }
     present = legAt(atUs);
@@ -330,70 +370,60 @@ final class SortieChange {
                 place,
                 position,
                 level,
-                left.kind() == Kind.STAY ? left.detail() : HOLD_RADIUS,
+                left.kind() == Kind.STAY ? left.detail() : SortieSteps.HOLD_RADIUS,
                 MINUTE_US)
             : new Step(Kind.TRANSIT, place, position, level, speed, 0));
     if (elevation != null) {
       steps.add(new Step(Kind.LANDING, place, position, "", elevation, 0));
     }
-    long reachMm =
-        left.kind() == Kind.STAY
-            ? TypedDistance.mm(left.detail())
-            : ChangeOfPlan.distanceMm(
-                    knots, flown.assumptions().timeMarginUs() + ChangeOfPlan.REACTION_US)
-                + Math.max(
-                    NM_MM, TypedDistance.mm(edited.options.getOrDefault(Item.WIDTH, "1 NM")) / 2);
     Sortie next = buildWithRoomToLand(first);
-    return result(
-        next,
-        ChangeOfPlan.turningCircle(from, reachMm, knots),
-        hasLevel || (expectsOtherLevel && request.change() == FlightChange.DIVERT) ? level : "",
-        hasLevel ? directionOf(next, first) : 0,
-        place,
-        null);
+    var instruction =
+        new Instruction(
+            request.change(),
+            laterUs(),
+            hasLevel || (expectsOtherLevel && request.change() == FlightChange.DIVERT) ? level : "",
+            hasLevel ? directionOf(next, first) : 0,
+            place,
+            0,
+            false,
+            null,
+            null);
+    return new Result(
+        flown, next, edited.toRoute(), turnStart(present, left, from, knots), instruction);
   }
 
-  private Result result(
-      Sortie next,
-      @Nullable Circle turnsFrom,
-      String level,
-      int climbs,
-      String place,
-      @Nullable Resumption resumes) {
-    return new Result(
-        flown,
-        next,
-        edited.toRoute(),
-        turnsFrom,
-        new Instruction(
-            request.change(), laterUs(), level, climbs, place, 0, false, resumes, null));
+  /**
+   * Returns where the plan has the aircraft when it leaves a leg, which is about the given place.
+   */
+  private TurnStart turnStart(int index, Step left, Position place, double knots) {
+    Sortie.Leg leg = flown.legs().get(index);
+    long marginUs = flown.assumptions().timeMarginUs();
+    long sinceUs = atUs - marginUs - leg.startUs();
+    long untilUs = leg.endUs() - atUs - marginUs - ChangeOfPlan.REACTION_US;
+    if (left.kind() == Kind.STAY) {
+      // Near either end of its stay, the aircraft may be on the neighbouring leg.
+      long outsideMm = ChangeOfPlan.distanceMm(knots, -Math.min(sinceUs, untilUs));
+      return TurnStart.within(
+          new Circle(place, Math.max(TypedDistance.mm(left.detail()), outsideMm)));
+    }
+    String width = edited.options.get(Item.WIDTH);
+    var area =
+        new Circle(
+            place,
+            ChangeOfPlan.distanceMm(knots, marginUs + PART_MIN_US)
+                + (width == null ? 0 : TypedDistance.mm(width) / 2));
+    boolean keepsCourse =
+        width == null && untilUs >= 0 && sinceUs >= TurnStart.fullTurnUs(knots) && !hasEarlierWay;
+    return new TurnStart(
+        area, false, keepsCourse ? place.initialBearingMillidegrees(leg.place()) : null);
   }
 
   private long laterUs() {
     return atUs > nowUs ? atUs : 0;
   }
 
-  /** Builds the sortie, with a hold before its next landing if the descent needs more time. */
   private Sortie buildWithRoomToLand(int firstNewLeg) {
-    Sortie built = edited.build(bands, terms);
-    int landing =
-        IntStream.range(firstNewLeg + 1, steps.size())
-            .filter(i -> steps.get(i).kind() == Kind.LANDING)
-            .findFirst()
-            .orElse(-1);
-    long missingUs = landing < 0 ? 0 : built.missingUs(firstNewLeg, landing);
-    if (missingUs == 0) {
-      return built;
-    }
-    Step last = steps.get(landing - 1);
-    if (last.kind() == Kind.STAY) {
-      steps.set(landing - 1, last.lasting(last.durationUs() + missingUs));
-    } else {
-      steps.add(
-          landing,
-          new Step(Kind.STAY, last.place(), last.position(), last.level(), HOLD_RADIUS, missingUs));
-    }
-    return edited.build(bands, terms);
+    return edited.buildWithRoomToLand(firstNewLeg, bands, terms);
   }
 
   /** Divides a leg at the time of the change, and returns the index of the step that follows. */
@@ -460,17 +490,6 @@ final class SortieChange {
         .filter(i -> flown.legs().get(i).startUs() <= us && us < flown.legs().get(i).endUs())
         .findFirst()
         .orElseThrow(() -> new BadInput("change.not-flying"));
-  }
-
-  /** Returns the last of the stays that follow each other at one place, or the given leg. */
-  private int endOfStay(int leg) {
-    int last = leg;
-    while (steps.get(last).kind() == Kind.STAY
-        && last + 1 < steps.size()
-        && steps.get(last + 1).kind() == Kind.STAY) {
-      last++;
-    }
-    return last;
   }
 
   private Stream<Integer> stays() {

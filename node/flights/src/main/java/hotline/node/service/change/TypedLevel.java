@@ -2,6 +2,7 @@ package hotline.node.service.change;
 
 import hotline.airspace.Datum;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.TypedHeight;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.flight.Heights;
@@ -12,13 +13,18 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the level that an officer enters for a change in flight. */
+/** Reads and writes the levels of a change in flight. */
 final class TypedLevel {
   // A level outside these limits is a typing error, and must not be read out to a pilot.
   private static final long LEVEL_MIN_FEET = 1_000;
   private static final long LEVEL_MAX_FEET = 75_000;
 
   private TypedLevel() {}
+
+  /** Returns the flight level that is nearest to a pressure altitude. */
+  static String of(long feet) {
+    return TypedHeight.flightLevel(Math.max(0, Math.round((double) feet / 100)));
+  }
 
   /** Returns the level or the block in the notation of a sortie, or refuses it. */
   static String require(@Nullable String entered, BandReader bands) {

@@ -70,6 +70,13 @@ public final class ArrangedFlights {
     return conflictTracker.pairStatesOf(own).stream().anyMatch(arrangements::isArranged);
   }
 
+  /** Returns whether any conflict of one of this party's flights has lost its arrangement. */
+  public boolean hasEndedArrangement(EntityId own) {
+    return conflictTracker.pairStatesOf(own).stream()
+        .flatMap(pair -> arrangements.arrangementOf(pair).stream())
+        .anyMatch(each -> each.state() == ArrangementState.ENDED);
+  }
+
   /**
    * Describes the arrangement of two flights, if it would still hold after a retiming.
    *

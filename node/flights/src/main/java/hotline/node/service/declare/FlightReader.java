@@ -3,6 +3,7 @@ package hotline.node.service.declare;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.CoarseVolumes;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
@@ -69,6 +70,7 @@ public final class FlightReader {
               ? List.of()
               : flown.additionsTo(amended, airspace.flown(), terms);
       if (amended != null && !way.isEmpty()) {
+        way = fitted(way, airspace.flown(), airspace.isBroad(), terms);
         airspace = withWay(store.ownAirspace(amended.versionRef()), airspace, way, terms);
       }
       requireAllowedCount(airspace, terms);
@@ -94,6 +96,16 @@ public final class FlightReader {
    */
   private boolean restates(Notice amended, FlightAirspace next) throws IOException {
     return store.ownAirspace(amended.versionRef()).flown().volumes().equals(next.flown().volumes());
+  }
+
+  /**
+   * Returns the way to a route, in coarser volumes if the terms would not allow them all. The way
+   * of a broad flight is not declared, and so has no limit.
+   */
+  public static List<ExactVolume> fitted(
+      List<ExactVolume> way, FlownRoute route, boolean isBroad, Terms terms) {
+    int room = terms.limits().volumesPerNotice() - route.volumes().size();
+    return isBroad ? way : CoarseVolumes.atMost(room, way, terms.separation().datumMarginFt());
   }
 
   /** Returns an amended flight with its way. A broad one keeps the blocks that it had. */

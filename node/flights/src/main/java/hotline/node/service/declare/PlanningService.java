@@ -126,7 +126,8 @@ public final class PlanningService {
   }
 
   /** Validates a new notice, stores its volumes, and passes its body to {@code submitter}. */
-  Reply declareNewNotice(NoticeRequest.Declare request, Function<NoticeBody, Reply> submitter) {
+  public Reply declareNewNotice(
+      NoticeRequest.Declare request, Function<NoticeBody, Reply> submitter) {
     return context
         .terms()
         .map(terms -> declare(null, request, terms, submitter))

@@ -395,24 +395,26 @@ public final class MeasuredDelays {
   }
 
   /** Returns where a flight's aircraft is, if it flies alone and has a recent trusted track. */
-  Optional<ChangeOfPlan.Sighting> sightingOf(EntityId flight) {
-    TrafficPicture picture = traffic.get();
-    long nowUs = Micros.fromInstant(context.clock().instant());
+  public Optional<ChangeOfPlan.Sighting> sightingOf(EntityId flight) {
     List<ConformanceStatus> statuses =
-        picture.flights().statuses().stream()
+        traffic.get().flights().statuses().stream()
             .filter(each -> each.track() != null && each.notice().entity().equals(flight))
             .toList();
-    if (statuses.size() != 1 || !store.aircraftIdentifiers().membersOf(flight).isEmpty()) {
-      return Optional.empty();
-    }
-    Track track = Objects.requireNonNull(statuses.getFirst().track());
+    return statuses.size() == 1
+            && MeasurableTracks.COMPARED.contains(statuses.getFirst().state())
+            && store.aircraftIdentifiers().membersOf(flight).isEmpty()
+        ? sightingOf(Objects.requireNonNull(statuses.getFirst().track()))
+        : Optional.empty();
+  }
+
+  /** Returns where a track shows its aircraft, if its position is recent and not doubtful. */
+  public Optional<ChangeOfPlan.Sighting> sightingOf(Track track) {
+    TrafficPicture picture = traffic.get();
+    long nowUs = Micros.fromInstant(context.clock().instant());
     Place place = track.place();
     Integer milliknots = track.speedMilliknots();
     long ageUs = Math.max(0, nowUs - track.placeUs() - picture.clockOffsetUs());
-    return place == null
-            || milliknots == null
-            || ageUs > SIGHTING_AGE_MAX_US
-            || !MeasurableTracks.COMPARED.contains(statuses.getFirst().state())
+    return place == null || milliknots == null || ageUs > SIGHTING_AGE_MAX_US || track.isDoubtful()
         ? Optional.empty()
         : Optional.of(
             new ChangeOfPlan.Sighting(
@@ -420,6 +422,8 @@ public final class MeasuredDelays {
                 track.pressureFt(),
                 Objects.requireNonNullElse(track.climbFpm(), 0),
                 milliknots / 1_000.0,
+                track.trackMillidegrees(),
+                picture.scene().isTurning(track.id()),
                 ageUs));
   }
 

@@ -68,7 +68,7 @@ public final class ChangePhrases {
                   ? Sentence.of("say.change.depart", place)
                   : Sentence.of("say.change.leave", place);
           case RETURN -> Sentence.of("say.change.return", place);
-          case DIVERT, DECLARE ->
+          case DIVERT, DECLARE, AS_FLOWN ->
               change.level().isEmpty()
                   ? Sentence.of("say.change.divert", place)
                   : Sentence.join(", ", List.of(Sentence.of("say.change.divert", place), maintain));

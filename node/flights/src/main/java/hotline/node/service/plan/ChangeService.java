@@ -7,6 +7,7 @@ import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
+import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
@@ -108,12 +109,26 @@ public final class ChangeService {
     if (now.instruction() != null) {
       reasons.add(Sentence.of("change.checked", ChangePhrases.summarise(now.instruction())));
     }
+    reasons.addAll(now.findings());
+    reasons.addAll(now.details());
     reasons.addAll(TakeOffAnswers.firstFew(check.describe(result.obstacles())));
     reasons.addAll(result.gaps());
+    boolean followsTrack = request.change() == FlightChange.AS_FLOWN;
+    if (followsTrack && !now.airspace().isBroad()) {
+      reasons.add(Sentence.of("as-flown.reveals"));
+    }
+    if (followsTrack && flight.state() == NoticeState.NONCONFORMING) {
+      reasons.add(Sentence.of("as-flown.returns"));
+    }
     Set<Sentence> cautions =
         new LinkedHashSet<>(
             List.of(node.traffic().name("plan.caution.remains", result.remaining().stream())));
     cautions.addAll(check.describeEndings(now));
+    if (followsTrack
+        && (!check.arrangementsEndedBy(now).isEmpty()
+            || node.traffic().arranged().hasEndedArrangement(flight.entity()))) {
+      cautions.add(Sentence.of("as-flown.arrangement"));
+    }
     cautions.addAll(node.dangers().cautionsFor(check.declaredOn(now), terms));
     cautions.add(check.describeSeparation());
     List<TakeOffOption> options = new ArrayList<>();
@@ -124,7 +139,10 @@ public final class ChangeService {
       cautions.addAll(node.dangers().cautionsFor(check.declaredOn(later), terms));
       cautions.addAll(cautionsFor(flight, later, check.check(later), words));
     }
-    Sentence atOnce = Sentence.of(result.isFree() ? "change.do.now" : "change.do.anyway");
+    Sentence atOnce =
+        followsTrack
+            ? Sentence.of(result.isFree() ? "as-flown.do" : "as-flown.do.anyway")
+            : Sentence.of(result.isFree() ? "change.do.now" : "change.do.anyway");
     options.add(toView(TakeOffChoice.NOW, now, atOnce));
     cautions.addAll(cautionsFor(flight, now, result, atOnce));
     cautions.removeIf(Sentence::isEmpty);
@@ -229,6 +247,7 @@ public final class ChangeService {
     var check = new ChangeCheck(node, flight);
     boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
     if ((option.amends() && !chosen.amends() && option.airspace().isBroad())
+        || !shown.reasons().containsAll(option.findings())
         || !shown.cautions().containsAll(check.describeEndings(option))
         || (wasShownFree
             && !(check.enquireAndCheck(option).isFree()

@@ -82,6 +82,12 @@ public final class SortieReader {
         .read(SortieBuilder.Clauses.of(terms));
   }
 
+  /** Builds a sortie that may have begun. */
+  static Sortie build(
+      NoticeRequest.Route request, BandReader bands, SortieBuilder.Clauses clauses) {
+    return new SortieReader(request, true, bands).build(clauses).sortie();
+  }
+
   /**
    * Builds a sortie again with a stay at another place. It keeps its take-off, levels, speeds and
    * rates. The result is empty if the stay is fixed, or if the terms or the terrain data do not

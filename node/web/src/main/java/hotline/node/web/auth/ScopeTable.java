@@ -55,7 +55,7 @@ final class ScopeTable {
       """
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
-      /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off
+      /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off /notices/scramble
       /import /import/review /import/declare
       /notices/*/reschedule /notices/*/take-off-time /notices/*/change /notices/*/private-state
       """;
