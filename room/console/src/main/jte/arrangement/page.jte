@@ -27,9 +27,8 @@
     @if(draft != null)
       !{var form = page.form(ArrangementRequest.Propose.class, conflict.reference());}
       @template.part.pane("al", page.text("arrangement.form.levels"), body = @`
-        @if(draft.ownLevel() == null)
-          <p>${page.text("arrangement.no-levels")}</p>
-        @else
+        @if(draft.levelsNote() != null)<p>${page.localise(draft.levelsNote())}</p>@endif
+        @if(draft.ownLevel() != null)
           !{var levels = form.withId("levels");}
           @template.arrangement.form(levels, conflict, ArrangementForm.LEVELS, fields = @`
             <p class="note">${page.text("arrangement.form.levels.how")}</p>
@@ -41,9 +40,8 @@
         @endif
       `)
       @template.part.pane("at", page.text("arrangement.form.times"), body = @`
-        @if(draft.ownTime() == null)
-          <p>${page.text("arrangement.no-times")}</p>
-        @else
+        @if(draft.timesNote() != null)<p>${page.localise(draft.timesNote())}</p>@endif
+        @if(draft.ownTime() != null)
           !{var times = form.withId("times");}
           @template.arrangement.form(times, conflict, ArrangementForm.TIMES, fields = @`
             <p class="note">${page.text("arrangement.form.times.how")}</p>

@@ -46,8 +46,8 @@
       ${page.text("arrangement.lapsed")}
     @endif
   </p>
+  @if(proposal.caution() != null)<p class="whole"><b>${page.localise(proposal.caution())}</b></p>@endif
   @if(acts && conflict.awaitsOurAgreement())
-    @if(page.findNotice(conflict.ownEntity()).filter(each -> each.broad() != null).isPresent())<p class="whole"><b>${page.text("arrangement.broad.answer")}</b></p>@endif
     <%-- The key replaces the buttons with the proposal, so that a press cannot agree to another one. --%>
     <div class="whole row" data-key="${"answer:" + proposal.id()}">
       @for(String step : java.util.List.of("agree", "decline"))

@@ -68,7 +68,7 @@ public final class ArrangementCommand {
                   QuantityText.formatNauticalMiles(each.region().radiusMm())
                       + " around "
                       + each.region().centre().text(),
-                  each.method().toString()));
+                  each.method() + (each.caution() == null ? "" : " " + each.caution())));
     }
     output.printTable(table, "No proposals or arrangements.");
   }
@@ -88,15 +88,15 @@ public final class ArrangementCommand {
                         RefusalCodes.NOT_ARRANGEABLE,
                         conflict + " does not name one exact conflict. See \"conflict list\".")),
         (output, draft) -> {
-          output.printLine("levels  " + formatFigures(draft.ownLevel(), draft.otherLevel()));
-          output.printLine("times   " + formatFigures(draft.ownTime(), draft.otherTime()));
+          output.printLine("levels  " + formatFigures(draft.ownLevel(), draft.otherLevel(), draft.levelsNote()));
+          output.printLine("times   " + formatFigures(draft.ownTime(), draft.otherTime(), draft.timesNote()));
         });
   }
 
-  private static String formatFigures(@Nullable Object own, @Nullable Object other) {
+  private static String formatFigures(@Nullable Object own, @Nullable Object other, @Nullable Object note) {
     return own == null
-        ? "the declared flights leave no room"
-        : own + " (ours), " + other + " (theirs)";
+        ? String.valueOf(note)
+        : own + " (ours), " + other + " (theirs)" + (note == null ? "" : ". " + note);
   }
 
   @Command(

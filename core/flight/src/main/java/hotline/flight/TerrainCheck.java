@@ -104,10 +104,7 @@ public final class TerrainCheck {
 
     /** Returns how far the floor is above the lowest altitude that may be advised here. */
     long spareFeet(long datumMarginFeet) {
-      return floorFeet()
-          - (topFeet == null
-              ? UNKNOWN_TERRAIN_FLOOR_FEET
-              : topFeet + (isPressure() ? datumMarginFeet : 0) + CLEARANCE_FEET);
+      return floorFeet() - lowestAdvisableFeet(topFeet, isPressure(), datumMarginFeet);
     }
 
     boolean isClear(long datumMarginFeet) {
@@ -195,6 +192,20 @@ public final class TerrainCheck {
         dipFeet,
         ground,
         findTopFeet(earth, ground, footprint));
+  }
+
+  /** Returns the lowest flight level, or altitude, to which an aircraft may be sent in a place. */
+  static long lowestAdvisableFeet(
+      Footprint footprint, boolean isPressure, @Nullable EarthSurface earth, long datumMarginFeet) {
+    Long topFeet = findTopFeet(earth, findGround(earth, footprint), footprint);
+    return lowestAdvisableFeet(topFeet, isPressure, datumMarginFeet);
+  }
+
+  private static long lowestAdvisableFeet(
+      @Nullable Long topFeet, boolean isPressure, long datumMarginFeet) {
+    return topFeet == null
+        ? UNKNOWN_TERRAIN_FLOOR_FEET
+        : topFeet + (isPressure ? datumMarginFeet : 0) + CLEARANCE_FEET;
   }
 
   private static @Nullable Long findTopFeet(

@@ -1,5 +1,6 @@
 package hotline.console;
 
+import hotline.text.Sentence;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.RecordUnavailableException;
@@ -337,7 +338,7 @@ public abstract class FakeFeatures
   public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
     return Optional.of(
         new ArrangementViews.ArrangementDraft(
-            SampleArrangements.region(), null, null, null, null, false));
+            SampleArrangements.region(), null, null, null, null, false, Sentence.of("arrangement.no-levels.near-terrain"), Sentence.of("arrangement.no-times")));
   }
 
   @Override

@@ -65,7 +65,8 @@ final class SampleArrangements {
             null,
             null,
             false,
-            null),
+            null,
+            Sentence.of("arrangement.broad.route")),
         List.of(),
         false,
         false);

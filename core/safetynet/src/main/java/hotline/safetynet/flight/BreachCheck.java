@@ -33,14 +33,22 @@ public final class BreachCheck {
   /** The slowest climb or descent that counts as being on the way to the agreed level. */
   private static final int CORRECTING_FPM_MIN = 300;
 
+  /**
+   * How long after an arrangement was first checked an aircraft can be found on its way to the
+   * agreed level. One that is on the wrong side only later has entered the place there.
+   */
+  private static final long FIRST_SIGHTING_US = 30_000_000;
+
   /** The aircraft of a flight that begin a breach within this time share one sound. */
   private static final long SHARED_SOUND_US = 60_000_000;
 
   /** How an aircraft flies in relation to an arrangement. */
   private enum Verdict {
     KEEPS,
-    /** It is within the tolerance, is on its way to the agreed level, or cannot be judged. */
+    /** It is within the tolerance, or cannot be judged. */
     UNDECIDED,
+    /** It is on the wrong side of the agreed level, and on its way to that level. */
+    CORRECTS,
     BREACHES
   }
 
@@ -61,6 +69,15 @@ public final class BreachCheck {
 
   /** When each subject began its uninterrupted breach, on the clock of the tracks. */
   private Map<String, Long> breachingSinceUs = Map.of();
+
+  /** When each arrangement that applies was first checked, in µs since 1970 UTC. */
+  private final Map<String, Long> firstCheckedUsById = new HashMap<>();
+
+  /**
+   * For each arrangement, the strips of the aircraft that were already in the place on the wrong
+   * side when it began to apply, and have not complied since. Only these may take their time.
+   */
+  private final Map<String, Set<Long>> excusedStripsById = new HashMap<>();
 
   public BreachCheck(DangerRegister dangers) {
     this.dangers = dangers;
@@ -110,6 +127,8 @@ public final class BreachCheck {
       }
     }
     breachingSinceUs = update.sinceUsBySubject;
+    firstCheckedUsById.keySet().retainAll(applying);
+    excusedStripsById.keySet().retainAll(applying);
     return new Result(
         update.breaches,
         update.kept,
@@ -155,14 +174,26 @@ public final class BreachCheck {
               .filter(each -> each.notice().entity().equals(binding.flight()))
               .flatMap(each -> flights.tracksOf(each).keySet().stream())
               .collect(Collectors.toSet());
+      Set<Long> excused = excusedStripsById.computeIfAbsent(binding.id(), _ -> new HashSet<>());
+      // A pilot who knew of the arrangement before its period began has had the time already.
+      boolean isNew =
+          utcUs - firstCheckedUsById.computeIfAbsent(binding.id(), _ -> utcUs) <= FIRST_SIGHTING_US
+              && binding.compliesFromUs() >= binding.arrangement().region().period().startUs();
       for (Strips.Followed each : flights.strips().all()) {
         String subject = each.strip().number() + "/" + binding.id();
         if (open.containsKey(subject)
             || (each.track() != null && trackIds.contains(each.track().id()))) {
-          switch (judge(each, binding)) {
-            case KEEPS -> kept.add(subject);
-            case UNDECIDED -> {}
-            case BREACHES -> noteBreach(each.strip().number(), subject, binding);
+          long strip = each.strip().number();
+          Verdict verdict = judge(each, binding);
+          if (verdict == Verdict.KEEPS) {
+            kept.add(subject);
+            excused.remove(strip);
+          } else if (isNew) {
+            excused.add(strip);
+          }
+          if (verdict == Verdict.BREACHES
+              || (verdict == Verdict.CORRECTS && !excused.contains(strip))) {
+            noteBreach(strip, subject, binding);
           }
         }
       }
@@ -222,7 +253,7 @@ public final class BreachCheck {
                     ? judgeLevel(track, binding, above, 1)
                     : judgeLevel(track, binding, below, -1);
           };
-      return inPlace == Verdict.BREACHES && depthMm <= tolerance.horizontalMm()
+      return inPlace != Verdict.KEEPS && depthMm <= tolerance.horizontalMm()
           ? Verdict.UNDECIDED
           : inPlace;
     }
@@ -257,7 +288,7 @@ public final class BreachCheck {
               : judgeExcess(excessFeet - marginFeet, limits.tolerance().verticalFeet());
       boolean isCorrecting =
           side * Objects.requireNonNullElse(track.climbFpm(), 0) >= CORRECTING_FPM_MIN;
-      return verdict == Verdict.BREACHES && isCorrecting ? Verdict.UNDECIDED : verdict;
+      return verdict == Verdict.BREACHES && isCorrecting ? Verdict.CORRECTS : verdict;
     }
   }
 

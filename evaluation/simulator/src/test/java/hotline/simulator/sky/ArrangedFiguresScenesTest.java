@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import hotline.api.request.ArrangementRequest;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -48,16 +49,36 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void sortiesThatClimbThroughThePlaceAreOfferedNoLevels() {
+  void levelThatOnlyTheOtherSortiesRatesRuleOutIsUnfitAtItsNode() {
     String legs =
-        "%s [take off 500 ft, 300 kt, rate 6000 ft/min] to %s [FL140-180, stay 60 min, 8 NM] to %s [land 500 ft]"
+        "%s [take off 500 ft, 300 kt, rate 2000 ft/min] to %s [FL140-180, stay 60 min, 8 NM] to %s [land 500 ft]"
             .formatted(place(0, 50), place(0, 10), place(0, 50));
     var route =
         new NoticeRequest.Route(List.of(legs), null, null, null, at(60).toString(), null, null);
     declareBoth(
         patrol(60), NoticeRequest.Declare.builder("transit").label("ORLAN1").route(route).build());
 
-    assertThat(draft().ownLevel()).isNull();
+    var _ = propose(levels("FL170", "FL180"));
+
+    var proposal = requireNonNull(conflict(scene.south).proposal());
+    assertThat(proposal.state()).isEqualTo(ArrangementState.UNFIT);
+    assertThat(requireNonNull(proposal.caution()).toString()).contains("declared rates");
+  }
+
+  @Test
+  void routeOfABroadFlightWarnsItsOfficerBeforeAgreeing() {
+    declareBoth(crossing("HAWK1", true, 600).toBuilder().broad(true).build(), block("ORLAN1", BLOCK));
+    var _ = draft();
+
+    scene.south.submits(
+        new ArrangementRequest.Propose(
+            conflict(scene.south).reference(), ArrangementForm.LEVELS, "FL155", "FL145", null, null, null));
+    play(2);
+
+    var proposal = requireNonNull(conflict(scene.north).proposal());
+    assertThat(proposal.state()).isEqualTo(ArrangementState.PROPOSED);
+    assertThat(requireNonNull(proposal.caution()).key()).isEqualTo("arrangement.broad.route");
+    assertThat(requireNonNull(conflict(scene.south).proposal()).caution()).isNull();
   }
 
   @Test

@@ -26,6 +26,8 @@ abstract class ArrangedScenes {
   /** The pattern of an alert between two aircraft, whether a feed or South has reported it. */
   static final String ALERT = TwoPartyScenes.ALERT;
 
+  static final String BREACH = "^OWN_AIRCRAFT_OFF_ARRANGEMENT";
+
   /** The block that both flights declare, unless a scene says otherwise. */
   static final SceneArea BLOCK = SceneArea.circle(30).between(10_000, 20_000);
 

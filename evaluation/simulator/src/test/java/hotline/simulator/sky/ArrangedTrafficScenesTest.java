@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 @GateTest
 class ArrangedTrafficScenesTest extends ArrangedScenes {
   private static final int MEETING_S = 200;
-  private static final String BREACH = "^OWN_AIRCRAFT_OFF_ARRANGEMENT";
 
   @Test
   void aircraftThatKeepTheirLevelsPassWithoutAnAlert() {

@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.simulator.Simulator;
@@ -65,6 +66,25 @@ class FlownDayTest {
             "press: Declare as-flown.direct",
             "press: Declare as-flown.wider",
             "press: Declare a scramble");
+  }
+
+  @Test
+  void pilotsWhoFlyTheAgreedLevelsPassInSilence() {
+    playAgreedLevels(each -> each.climb(AgreedLevelPass.Pilot.KEEPS));
+    playAgreedLevels(AgreedLevelPass::descend);
+  }
+
+  @Test
+  void pilotWhoEntersThePlaceBelowTheAgreedLevelSounds() {
+    playAgreedLevels(each -> each.climb(AgreedLevelPass.Pilot.ENTERS_LOW));
+  }
+
+  private static void playAgreedLevels(Consumer<AgreedLevelPass> flight) {
+    for (long seed : SkyOracleTest.seeds(1, 5).toArray()) {
+      try (var pass = new AgreedLevelPass(seed)) {
+        flight.accept(pass);
+      }
+    }
   }
 
   private static Map<String, Integer> playAll(FlownDay.Conduct conduct, int gateSeedCount) {

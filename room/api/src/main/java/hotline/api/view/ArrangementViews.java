@@ -49,6 +49,7 @@ public final class ArrangementViews {
    *     agreement by now
    * @param breachedSince since when this party's aircraft is seen to break the agreed level or
    *     time; otherwise null
+   * @param caution what only this node knows against a proposal; otherwise null
    */
   public record Arrangement(
       String id,
@@ -62,15 +63,17 @@ public final class ArrangementViews {
       @Nullable Sentence why,
       @Nullable String endedBy,
       boolean pilotOverdue,
-      @Nullable Instant breachedSince) {}
+      @Nullable Instant breachedSince,
+      @Nullable Sentence caution) {}
 
   /**
-   * The figures with which a proposal can be filled in. They come only from declared volumes, and
-   * never from the route of a broad flight. The levels, or the times, are null if the flights leave
-   * no room for that form.
+   * The figures with which a proposal can be filled in. They never depend on the route of a broad
+   * flight. The levels, or the times, are null if the flights leave no room for that form.
    *
    * @param region the largest region that the node would propose
    * @param broad whether this party's flight is broad
+   * @param levelsNote why there are no levels, or what may stand in their way; otherwise null
+   * @param timesNote the same for the times
    */
   public record ArrangementDraft(
       ArrangementRegion region,
@@ -78,7 +81,9 @@ public final class ArrangementViews {
       @Nullable String otherLevel,
       @Nullable Instant ownTime,
       @Nullable Instant otherTime,
-      boolean broad) {}
+      boolean broad,
+      @Nullable Sentence levelsNote,
+      @Nullable Sentence timesNote) {}
 
   /** The subject of the reminder to pass an arrangement to the pilot of a flight. */
   public record PilotReminder(String entity, String name, Arrangement arrangement) {}

@@ -105,14 +105,21 @@ public final class ArrangementService {
         ? refusal(Sentence.of("arrangement.refused.wording"))
         : withSentence(
             context.statements().submit(message),
-            Sentence.of("arrangement.reply.proposed", TitleNames.party(pair.otherParty())));
+            Sentence.of("arrangement.reply.proposed", TitleNames.party(pair.otherParty()))
+                .followedBy(
+                    arrangements.breaksRoute(pair, arrangement)
+                        ? Sentence.of("arrangement.broad.route")
+                        : Sentence.EMPTY));
   }
 
   private static Sentence explainFault(
       ArrangementCheck check, Arrangement.Method method, String party) {
     List<Arrangement.Region> regions = check.area().candidateRegions();
-    // The times must lie in the longest period, and the flights are checked in the smallest place.
-    return switch (check.findFault(regions.get(1), method).orElseThrow()) {
+    // The flights are checked in the smallest place, and times must lie in the longest period.
+    Arrangement.Region region =
+        method instanceof Arrangement.Sequential ? regions.get(1) : regions.getLast();
+    ArrangementCheck.Fault fault = check.findFault(region, method).orElseThrow();
+    return switch (fault) {
       case LEVELS_TOO_CLOSE ->
           Sentence.of(
               "arrangement.refused.minima",
@@ -124,6 +131,7 @@ public final class ArrangementService {
               Micros.toInstant(regions.getFirst().period().startUs()),
               Micros.toInstant(regions.getFirst().period().endUs()));
       case BEYOND_OWN_FLIGHT -> Sentence.of("arrangement.refused.own");
+      case BEYOND_OWN_RATES, NEAR_TERRAIN -> Sentence.displayNameOf("arrangement.refused", fault);
       case BEYOND_OTHER_FLIGHT -> Sentence.of("arrangement.refused.other", TitleNames.party(party));
     };
   }

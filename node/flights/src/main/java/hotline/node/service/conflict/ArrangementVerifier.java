@@ -2,9 +2,13 @@ package hotline.node.service.conflict;
 
 import hotline.airspace.TimeInterval;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
+import hotline.flight.Sortie;
+import hotline.flight.SortiePerformance;
 import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ConflictArea;
+import hotline.line.arrangement.Performance;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -26,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares arrangements with the stored volumes of their flights. The results are cached, because
@@ -35,12 +40,19 @@ import java.util.stream.Stream;
  */
 final class ArrangementVerifier {
 
-  private static final int CACHED_RESULTS_MAX = 1_000;
+  private static final int CACHED_RESULTS_MAX = 10_000;
+
+  /** The step to which the time of an agreement is rounded up, so that a verdict can be cached. */
+  private static final long AGREEMENT_STEP_US = 30_000_000;
+
+  /** The time of an agreement that the pilot knows before the take-off. */
+  private static final long LONG_AGO_US = 0;
 
   /** The disclosed volumes of a version are only ever added to, so their number identifies them. */
   private record Versions(NoticeRef own, NoticeRef other, int disclosedCount, long termsNumber) {}
 
-  private record Question(Arrangement arrangement, Versions versions, Set<EntityId> airborne) {}
+  private record Question(
+      Arrangement arrangement, Versions versions, Set<EntityId> airborne, long agreedUs) {}
 
   private final ViewContext context;
   private final PrivateStore store;
@@ -56,30 +68,56 @@ final class ArrangementVerifier {
 
   /** Returns the check for two flights, or empty if their known volumes allow no arrangement. */
   Optional<ArrangementCheck> checkOf(Notice own, Notice other, Terms terms) throws IOException {
-    return checkOf(own, other, terms, airborneOf(own, other));
+    return checkOf(own, other, terms, airborneOf(own, other), rounded(nowUs(), own));
   }
 
   private Optional<ArrangementCheck> checkOf(
-      Notice own, Notice other, Terms terms, Set<EntityId> airborne) throws IOException {
-    ArrangementCheck.Flight ours = toFlight(own, declaredVolumes(own.versionRef()), airborne);
+      Notice own, Notice other, Terms terms, Set<EntityId> airborne, long agreedUs)
+      throws IOException {
+    FlightAirspace airspace = store.ownAirspace(own.versionRef());
+    ArrangementCheck.Flight ours = toFlight(own, List.copyOf(airspace.declared()), airborne);
     ArrangementCheck.Flight theirs =
         toFlight(other, disclosedVolumes(other.versionRef()), airborne);
     return areaOf(own.versionRef(), other.versionRef(), terms)
-        .map(area -> toCheck(ours, theirs, area, terms));
+        .map(area -> toCheck(ours, theirs, area, terms, performanceOf(airspace, agreedUs)));
   }
 
-  /** Returns why an arrangement does not hold for the present versions of its flights. */
-  Optional<EndReason> findBreak(Arrangement arrangement, Notice own, Notice other, Terms terms)
+  private static long rounded(long agreedUs, Notice own) {
+    return agreedUs + Performance.REACTION_US < own.startUs()
+        ? LONG_AGO_US
+        : Math.ceilDiv(agreedUs, AGREEMENT_STEP_US) * AGREEMENT_STEP_US;
+  }
+
+  /** A broad flight has none, because a refusal would disclose something of its route. */
+  private @Nullable Performance performanceOf(FlightAirspace airspace, long agreedUs) {
+    return airspace.isBroad() ? null : performanceOf(airspace.flown(), agreedUs);
+  }
+
+  private @Nullable Performance performanceOf(FlownRoute route, long agreedUs) {
+    Sortie sortie = route.sortie();
+    return sortie == null ? null : new SortiePerformance(sortie, context.surface(), agreedUs);
+  }
+
+  /**
+   * Returns why an arrangement does not hold for the present versions of its flights.
+   *
+   * @param agreedUs when this room could first have told its pilot
+   */
+  Optional<EndReason> findBreak(
+      Arrangement arrangement, long agreedUs, Notice own, Notice other, Terms terms)
       throws IOException {
     Set<EntityId> airborne = mustWait(arrangement, nowUs()) ? airborneOf(own, other) : Set.of();
     var question =
         new Question(
-            arrangement, versionsOf(own.versionRef(), other.versionRef(), terms), airborne);
+            arrangement,
+            versionsOf(own.versionRef(), other.versionRef(), terms),
+            airborne,
+            rounded(agreedUs, own));
     Optional<Optional<EndReason>> cached = Optional.ofNullable(verdicts.get(question));
     if (cached.isPresent()) {
       return cached.get();
     }
-    Optional<EndReason> verdict = decide(arrangement, own, other, terms, airborne);
+    Optional<EndReason> verdict = decide(question, own, other, terms);
     verdicts.put(question, verdict);
     return verdict;
   }
@@ -101,14 +139,15 @@ final class ArrangementVerifier {
         .collect(Collectors.toSet());
   }
 
-  private Optional<EndReason> decide(
-      Arrangement arrangement, Notice own, Notice other, Terms terms, Set<EntityId> airborne)
+  private Optional<EndReason> decide(Question question, Notice own, Notice other, Terms terms)
       throws IOException {
+    Arrangement arrangement = question.arrangement();
     boolean isOurs = arrangement.proposer().entity().equals(own.entity());
     NoticeRef ownThen = isOurs ? arrangement.proposer() : arrangement.addressee();
     NoticeRef otherThen = isOurs ? arrangement.addressee() : arrangement.proposer();
     ConflictArea then = areaOf(ownThen, otherThen, terms).orElse(null);
-    ArrangementCheck now = checkOf(own, other, terms, airborne).orElse(null);
+    ArrangementCheck now =
+        checkOf(own, other, terms, question.airborne(), question.agreedUs()).orElse(null);
     if (then == null
         || then.isExceededBy(arrangement.region())
         || then.findDepartureFrom(arrangement.region()).isPresent()) {
@@ -139,7 +178,13 @@ final class ArrangementVerifier {
   boolean holdsAfterTakeOff(
       Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
       throws IOException {
-    return holdsWith(arrangement, plannedFlight(arrangement, own, retimed, true), other, terms);
+    FlightAirspace present = store.ownAirspace(own.versionRef());
+    long shiftUs =
+        GridBlocks.spanOf(retimed).startUs() - GridBlocks.spanOf(present.declared()).startUs();
+    Performance performance =
+        present.retimed(shiftUs).map(it -> performanceOf(it, LONG_AGO_US)).orElse(null);
+    return holdsWith(
+        arrangement, plannedFlight(arrangement, own, retimed, true), performance, other, terms);
   }
 
   /** Returns whether an arrangement would hold if this party's flight had other airspace. */
@@ -153,18 +198,23 @@ final class ArrangementVerifier {
             || holdsWith(
                 arrangement,
                 plannedFlight(arrangement, own, List.copyOf(next.declared()), isActive),
+                performanceOf(next, LONG_AGO_US),
                 other,
                 terms));
   }
 
   private boolean holdsWith(
-      Arrangement arrangement, ArrangementCheck.Flight ours, Notice other, Terms terms)
+      Arrangement arrangement,
+      ArrangementCheck.Flight ours,
+      @Nullable Performance performance,
+      Notice other,
+      Terms terms)
       throws IOException {
     // The caller has found that the other flight keeps to the arrangement.
     ArrangementCheck.Flight theirs =
         toFlight(other, disclosedVolumes(other.versionRef()), Set.of());
     return ConflictArea.of(ours.volumes(), theirs.volumes(), terms.minima())
-        .map(area -> toCheck(ours, theirs, area, terms))
+        .map(area -> toCheck(ours, theirs, area, terms, performance))
         .filter(check -> findBreak(arrangement, check).isEmpty())
         .isPresent();
   }
@@ -174,11 +224,13 @@ final class ArrangementVerifier {
    * without an officer's decision.
    */
   boolean fitsRoute(
-      Arrangement arrangement, Notice own, List<ExactVolume> route, Notice other, Terms terms)
+      Arrangement arrangement, Notice own, FlownRoute route, Notice other, Terms terms)
       throws IOException {
-    ArrangementCheck.Flight ours = plannedFlight(arrangement, own, route, true);
-    return checkOf(own, other, terms, Set.of())
-        .map(declared -> toCheck(ours, declared.other(), declared.area(), terms))
+    ArrangementCheck.Flight ours = plannedFlight(arrangement, own, route.volumes(), true);
+    return checkOf(own, other, terms, Set.of(), LONG_AGO_US)
+        .map(declared ->
+            toCheck(
+                ours, declared.other(), declared.area(), terms, performanceOf(route, LONG_AGO_US)))
         .flatMap(check -> check.findFault(arrangement.region(), arrangement.method()))
         .isEmpty();
   }
@@ -191,9 +243,19 @@ final class ArrangementVerifier {
   }
 
   private ArrangementCheck toCheck(
-      ArrangementCheck.Flight own, ArrangementCheck.Flight other, ConflictArea area, Terms terms) {
+      ArrangementCheck.Flight own,
+      ArrangementCheck.Flight other,
+      ConflictArea area,
+      Terms terms,
+      @Nullable Performance performance) {
     return new ArrangementCheck(
-        own, other, area, terms, context.surface(), context.config().terrain().allowanceFt());
+        own,
+        other,
+        area,
+        terms,
+        context.surface(),
+        context.config().terrain().allowanceFt(),
+        performance);
   }
 
   /**

@@ -6,6 +6,7 @@ import hotline.api.view.ArrangementViews.ArrangementDraft;
 import hotline.api.view.ArrangementViews.ArrangementForm;
 import hotline.api.view.ArrangementViews.ArrangementRegion;
 import hotline.line.arrangement.ArrangementCheck;
+import hotline.line.arrangement.AgreedLevels;
 import hotline.line.base.EntityId;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of arrangements, and of the figures with which one can be proposed. */
@@ -30,6 +32,11 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
   private static final Duration LEAD_TIME = Duration.ofMinutes(3);
 
   ArrangementViews.Arrangement toView(PairState pair, Arrangements.Status status) {
+    return toView(pair, status, null);
+  }
+
+  ArrangementViews.Arrangement toView(
+      PairState pair, Arrangements.Status status, @Nullable Sentence caution) {
     ArrangementLog.Proposal proposal = status.proposal();
     Arrangement arrangement = proposal.arrangement();
     ArrangementLog.Ending ending = status.ending();
@@ -53,7 +60,8 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         explain(pair, status),
         ending != null && ending.reason() == EndReason.OFFICER ? ending.party() : null,
         isAgreed && watch.isPilotOverdue(proposal, own),
-        isAgreed ? watch.findBreach(proposal).orElse(null) : null);
+        isAgreed ? watch.findBreach(proposal).orElse(null) : null,
+        caution);
   }
 
   private static @Nullable Sentence explain(PairState pair, Arrangements.Status status) {
@@ -84,14 +92,21 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         Micros.toInstant(region.period().endUs()));
   }
 
-  ArrangementDraft toDraft(ArrangementCheck check, boolean isBroad) {
+  /**
+   * Builds the figures for the form.
+   *
+   * @param breaksRoute tests an arrangement against the private route of a broad flight
+   */
+  ArrangementDraft toDraft(
+      PairState pair, ArrangementCheck check, boolean isBroad, Predicate<Arrangement> breaksRoute) {
+    AgreedLevels levelCheck = check.levels();
     // The figures are recorded, so they must not depend on where a broad flight really is.
     OptionalLong seenFeet =
         isBroad
             ? OptionalLong.empty()
             : watch.levelFeetOf(check.own().entity(), check.area().largestRegion().place());
     Optional<Arrangement.Vertical> levels =
-        check.suggestLevels(seenFeet, Micros.fromInstant(context.view().instant()));
+        levelCheck.suggest(seenFeet, Micros.fromInstant(context.view().instant()));
     Optional<Arrangement.Sequential> times =
         check.suggestTimes(Micros.fromInstant(context.view().instant().plus(LEAD_TIME)));
     EntityId own = check.own().entity();
@@ -102,7 +117,29 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         levels.map(each -> levelOf(each, other)).orElse(null),
         times.map(each -> timeOf(each, own)).orElse(null),
         times.map(each -> timeOf(each, other)).orElse(null),
-        isBroad);
+        isBroad,
+        levels.isEmpty()
+            ? Sentence.displayNameOf("arrangement.no-levels", levelCheck.findWhyNoneFit())
+            : noteOn(levels.get(), pair, check, breaksRoute),
+        times.isEmpty()
+            ? Sentence.of("arrangement.no-times")
+            : noteOn(times.get(), pair, check, breaksRoute));
+  }
+
+  /** Returns what may still stand in the way of suggested figures, or null. */
+  private static @Nullable Sentence noteOn(
+      Arrangement.Method method,
+      PairState pair,
+      ArrangementCheck check,
+      Predicate<Arrangement> breaksRoute) {
+    Arrangement.Region region = check.findRegionFor(method).orElseThrow();
+    if (breaksRoute.test(new Arrangement(pair.own(), pair.other(), region, method))) {
+      return Sentence.of("arrangement.broad.route");
+    }
+    return method instanceof Arrangement.Vertical levels
+            && !check.levels().isCertainForOther(region, levels)
+        ? Sentence.of("arrangement.other-rates", TitleNames.party(pair.otherParty()))
+        : null;
   }
 
   private static String levelOf(Arrangement.Vertical levels, EntityId flight) {

@@ -3,6 +3,7 @@ package hotline.node.service.conflict;
 import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.typed.EarthSurface.SeaLevel;
+import hotline.line.arrangement.Performance;
 import hotline.line.base.EntityId;
 import hotline.line.message.Arrangement.Region;
 import hotline.line.message.ArrangementLog.Proposal;
@@ -33,9 +34,6 @@ final class ArrangementWatch {
 
   /** The time in which the officer who has agreed tells the pilot. */
   private static final long TELLING_US = 60_000_000;
-
-  /** The time after an agreement in which the pilot is told, and begins to comply. */
-  private static final long REACTION_US = 2 * TELLING_US;
 
   private static final int CACHED_PLACES_MAX = 2_000;
 
@@ -109,7 +107,7 @@ final class ArrangementWatch {
         agreed.message().id().toString(),
         flight,
         agreed.arrangement(),
-        agreedUs(agreed) + REACTION_US,
+        agreedUs(agreed) + Performance.REACTION_US,
         10 * sea.lowestMm() / Datum.TENTHS_OF_MM_PER_FOOT,
         10 * sea.highestMm() / Datum.TENTHS_OF_MM_PER_FOOT,
         context.config().terrain().allowanceFt());

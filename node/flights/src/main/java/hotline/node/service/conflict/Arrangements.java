@@ -3,6 +3,7 @@ package hotline.node.service.conflict;
 import hotline.api.view.ArrangementViews.ArrangementState;
 import hotline.flight.FlightAirspace;
 import hotline.line.arrangement.ArrangementCheck;
+import hotline.line.arrangement.ArrangementCheck.Fault;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
@@ -20,11 +21,13 @@ import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.details.ConflictTracker;
+import hotline.node.details.ConflictTracker.NoticePair;
 import hotline.node.details.ConflictTracker.PairState;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.SigningContext;
 import hotline.record.cbor.Decoded;
 import hotline.record.statement.StatementId;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,10 +77,12 @@ final class Arrangements {
 
   private final SigningContext context;
   private final ConflictTracker conflictTracker;
+  private final PrivateStore store;
   private final ArrangementVerifier verifier;
   private final Supplier<List<Ending>> unrecordedEndings;
   private final Map<StatementId, Instant> uncheckedSinceByProposal =
       Collections.synchronizedMap(BoundedMap.evictingOldest(COMPARISONS_MAX));
+  private volatile AgreedFigures latestFigures = new AgreedFigures(-1, List.of());
 
   Arrangements(
       SigningContext context,
@@ -87,6 +92,7 @@ final class Arrangements {
     this.context = context;
     this.conflictTracker = conflictTracker;
     this.unrecordedEndings = unrecordedEndings;
+    this.store = store;
     verifier = new ArrangementVerifier(context, store);
   }
 
@@ -194,7 +200,10 @@ final class Arrangements {
       return Optional.empty();
     }
     try {
-      EndReason reason = verifier.findBreak(proposal.arrangement(), own, other, terms).orElse(null);
+      EndReason reason =
+          verifier
+              .findBreak(proposal.arrangement(), agreedUs(proposal), own, other, terms)
+              .orElse(null);
       if (reason == null
           && contradictsEarlierOne(pair, proposal.arrangement(), affirmIndexOf(proposal))) {
         reason = EndReason.DOES_NOT_FIT;
@@ -214,16 +223,49 @@ final class Arrangements {
    */
   boolean contradictsEarlierOne(PairState pair, Arrangement arrangement, long affirmIndex) {
     long marginFeet = context.terms().map(each -> each.separation().datumMarginFt()).orElse(0L);
-    return Stream.of(pair.own(), pair.other())
-        .flatMap(flight -> conflictTracker.pairStatesOf(flight.entity()).stream())
+    return !(arrangement.method() instanceof Arrangement.InWords)
+        && agreedFigures()
+            .contradicting(arrangement, marginFeet)
+            .filter(each -> affirmIndexOf(each) < affirmIndex)
+            .anyMatch(each -> holdsForAnotherPair(each, pair));
+  }
+
+  private AgreedFigures agreedFigures() {
+    return context.read(state -> {
+      AgreedFigures figures = latestFigures;
+      if (figures.entryCount != state.appliedEntryCount()) {
+        figures =
+            new AgreedFigures(
+                state.appliedEntryCount(), state.messages().arrangements().agreedProposals());
+        latestFigures = figures;
+      }
+      return figures;
+    });
+  }
+
+  private boolean holdsForAnotherPair(Proposal proposal, PairState pair) {
+    EntityId proposer = proposal.arrangement().proposer().entity();
+    EntityId addressee = proposal.arrangement().addressee().entity();
+    return Stream.of(new NoticePair(proposer, addressee), new NoticePair(addressee, proposer))
+        .flatMap(each -> conflictTracker.findPairState(each).stream())
         .filter(other -> !other.pair().equals(pair.pair()))
         .anyMatch(other ->
             latestAgreed(other)
-                    .filter(each ->
-                        affirmIndexOf(each) < affirmIndex
-                            && each.arrangement().contradicts(arrangement, marginFeet))
+                    .filter(it -> it.message().id().equals(proposal.message().id()))
                     .isPresent()
                 && isArranged(other));
+  }
+
+  /** Returns when this node learnt of a proposal's AFFIRM, or the present if there is none yet. */
+  private long agreedUs(Proposal proposal) {
+    long index = affirmIndexOf(proposal);
+    return proposal
+        .affirm()
+        .map(affirm ->
+            index == Long.MAX_VALUE || proposal.addressee().equals(context.party())
+                ? affirm.timeUs()
+                : context.view().receivedAt(index).map(Micros::fromInstant).orElse(affirm.timeUs()))
+        .orElseGet(() -> Micros.fromInstant(context.view().instant()));
   }
 
   /** Returns the index of a proposal's AFFIRM, or the greatest value if none is recorded. */
@@ -251,13 +293,36 @@ final class Arrangements {
   }
 
   /** Returns whether the private route of a broad flight can keep to an arrangement. */
-  boolean fitsRoute(PairState pair, Proposal proposal, FlightAirspace airspace) {
+  boolean fitsRoute(PairState pair, Arrangement arrangement, FlightAirspace airspace) {
     return !airspace.isBroad()
         || passes(
             pair,
             (own, other, terms) ->
-                verifier.fitsRoute(
-                    proposal.arrangement(), own, airspace.flown().volumes(), other, terms));
+                verifier.fitsRoute(arrangement, own, airspace.flown(), other, terms));
+  }
+
+  /** Returns whether this party's flight is broad, and its route cannot keep to an arrangement. */
+  boolean breaksRoute(PairState pair, Arrangement arrangement) {
+    return !(arrangement.method() instanceof Arrangement.InWords)
+        && !passes(pair, (_, _, _) -> fitsRoute(pair, arrangement, store.ownAirspace(pair.own())));
+  }
+
+  /** Returns what only this node can know against a proposal, for its own officer. */
+  Optional<Sentence> cautionOf(PairState pair, Status status) {
+    Arrangement arrangement = status.proposal().arrangement();
+    if (status.state() == ArrangementState.PROPOSED && breaksRoute(pair, arrangement)) {
+      return Optional.of(Sentence.of("arrangement.broad.route"));
+    }
+    try {
+      return status.state() != ArrangementState.UNFIT
+          ? Optional.empty()
+          : checkOf(pair)
+              .flatMap(check -> check.findFault(arrangement.region(), arrangement.method()))
+              .filter(each -> each == Fault.BEYOND_OWN_RATES || each == Fault.NEAR_TERRAIN)
+              .map(each -> Sentence.displayNameOf("arrangement.refused", each));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   private interface Test {

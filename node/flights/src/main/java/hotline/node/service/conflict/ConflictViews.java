@@ -112,7 +112,11 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
     }
     try {
       boolean isBroad = store.ownAirspace(pair.own()).isBroad();
-      return arrangements.checkOf(pair).map(check -> arrangementViews.toDraft(check, isBroad));
+      return arrangements
+          .checkOf(pair)
+          .map(check ->
+              arrangementViews.toDraft(
+                  pair, check, isBroad, it -> arrangements.breaksRoute(pair, it)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the volumes of a flight", e);
     }
@@ -328,7 +332,9 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         agreed.map(each -> arrangementViews.toView(pairState, each)).orElse(null),
         declared
             .flatMap(arrangements::proposalOf)
-            .map(each -> arrangementViews.toView(pairState, each))
+            .map(each ->
+                arrangementViews.toView(
+                    pairState, each, arrangements.cautionOf(pairState, each).orElse(null)))
             .orElse(null),
         exact == null ? List.of() : exact.meetings().stream().map(ConflictViews::toView).toList(),
         answer.isPresent(),

@@ -1,0 +1,180 @@
+package hotline.flight;
+
+import hotline.airspace.Circle;
+import hotline.airspace.Outline;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
+import hotline.airspace.typed.EarthSurface;
+import hotline.flight.Sortie.Leg;
+import hotline.flight.Sortie.Piece;
+import hotline.line.arrangement.LevelSide;
+import hotline.line.arrangement.Performance;
+import hotline.line.commitment.ExactVolume;
+import hotline.line.message.Arrangement.Region;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the levels that a sortie can keep in the region of an arrangement.
+ *
+ * <p>It computes the profile that is as far on one side as possible at every moment. That profile
+ * stays within the volumes, takes off and lands as planned, and needs no more than the declared
+ * rates. The sortie can keep a level if this profile keeps it wherever it is in the region.
+ *
+ * <p>This class is immutable.
+ */
+public final class SortiePerformance implements Performance {
+  private static final long STEP_US = 10_000_000;
+  private static final double STEPS_PER_MINUTE = 6;
+
+  private final Sortie sortie;
+  private final @Nullable EarthSurface earth;
+  private final long agreedUs;
+  private final long marginUs;
+  private final int stepCount;
+
+  /**
+   * Prepares the checks of a sortie.
+   *
+   * @param agreedUs when the arrangement is agreed. Until its pilot has reacted, a climbing or
+   *     descending aircraft may be anywhere in its volume
+   */
+  public SortiePerformance(Sortie sortie, @Nullable EarthSurface earth, long agreedUs) {
+    this.sortie = sortie;
+    this.earth = earth;
+    this.agreedUs = agreedUs;
+    marginUs = sortie.assumptions().timeMarginUs();
+    stepCount = Math.toIntExact(Math.ceilDiv(sortie.endUs() - sortie.startUs(), STEP_US) + 1);
+  }
+
+  @Override
+  public long reachAtRates(Region region, LevelSide side) {
+    double[] profile = utmostProfile(side);
+    TimeInterval period = region.period().widenedBy(marginUs);
+    return piecesIn(region)
+        .flatMapToInt(each -> stepsIn(region.place(), each))
+        .filter(step -> timeOf(step) >= Math.max(period.startUs(), agreedUs - marginUs))
+        .filter(step -> timeOf(step) <= period.endUs())
+        .mapToLong(step -> (long) Math.floor(profile[step]))
+        .min()
+        .orElse(LevelSide.UNLIMITED);
+  }
+
+  /**
+   * A level is no nearer to the terrain than the officer has chosen if it allows the lowest level
+   * of each leg. Any lower one must leave the clearance that the planner leaves.
+   */
+  @Override
+  public long reachOverTerrain(Region region, LevelSide side) {
+    if (side.isHigh()) {
+      return LevelSide.UNLIMITED;
+    }
+    return piecesIn(region)
+        .mapToLong(each -> {
+          long lowestFeet =
+              TerrainCheck.lowestAdvisableFeet(
+                  each.level().volume().footprint(),
+                  !side.isAboveSea(),
+                  earth,
+                  side.datumMarginFeet());
+          return Math.max(side.bestReachIn(each.level()), side.signed(lowestFeet));
+        })
+        .min()
+        .orElse(LevelSide.UNLIMITED);
+  }
+
+  private Stream<Piece> piecesIn(Region region) {
+    return sortie.pieces().stream()
+        .filter(each -> !sortie.legs().get(each.leg()).isOnGround())
+        .filter(each -> each.level().volume().times().overlaps(region.period()))
+        .filter(each -> each.level().volume().footprint().intersects(region.place()));
+  }
+
+  /**
+   * Returns the steps at which the aircraft is in a place while it flies a piece. A pilot who has a
+   * level to keep can fly the centre line on time, but may be anywhere in a stay or a turn.
+   */
+  private IntStream stepsIn(Circle place, Piece piece) {
+    IntStream steps = stepsBetween(piece.startUs(), piece.endUs());
+    return piece.level().volume().footprint() instanceof Circle
+        ? steps
+        : steps
+            .filter(step -> place.contains(positionAt(piece, timeOf(step))))
+            .flatMap(step -> stepsBetween(timeOf(step - 1), timeOf(step + 1)));
+  }
+
+  /** Returns the planned position on the straight leg of a piece. */
+  private Position positionAt(Piece piece, long timeUs) {
+    Leg leg = sortie.legs().get(piece.leg());
+    Position from = piece.leg() == 0 ? sortie.origin() : sortie.legs().get(piece.leg() - 1).place();
+    double flown =
+        Math.clamp((double) (timeUs - leg.startUs()) / (leg.endUs() - leg.startUs()), 0, 1);
+    return from.toward(
+        from.initialBearingMillidegrees(leg.place()),
+        Math.round(flown * from.distanceMm(leg.place())));
+  }
+
+  /** Returns the greatest reach that the aircraft can have at each step. */
+  private double[] utmostProfile(LevelSide side) {
+    double[] best = new double[stepCount];
+    double[] least = new double[stepCount];
+    Arrays.fill(best, Double.NEGATIVE_INFINITY);
+    Arrays.fill(least, Double.POSITIVE_INFINITY);
+    var changing = new BitSet();
+    Set<ExactVolume> level = sortie.pieces().stream().map(Piece::level).collect(Collectors.toSet());
+    for (ExactVolume volume : sortie.volumes()) {
+      long bestReach = side.bestReachIn(volume);
+      long leastReach = side.leastReachIn(volume);
+      boolean isChange = !level.contains(volume);
+      stepsBetween(volume.volume().times().startUs() + marginUs, volume.volume().times().endUs() - marginUs)
+          .forEach(step -> {
+            best[step] = Math.max(best[step], (double) bestReach);
+            least[step] = Math.min(least[step], (double) leastReach);
+            changing.set(step, changing.get(step) || isChange);
+          });
+    }
+    List<Leg> legs = sortie.legs();
+    for (int i = 0; i < legs.size(); i++) {
+      if (legs.get(i).isOnGround()) {
+        Heights ground =
+            i == 0 ? sortie.changes().getFirst().from() : sortie.changes().get(i - 1).to();
+        long reach = side.leastReachBetween(ground.datum(), ground.floor(), ground.ceiling());
+        stepsBetween(legs.get(i).startUs(), legs.get(i).endUs())
+            .forEach(step -> {
+              best[step] = (double) reach;
+              least[step] = Math.min(least[step], (double) reach);
+            });
+      }
+    }
+    double climb = sortie.rates().climbFeetPerMinute() / STEPS_PER_MINUTE;
+    double descent = sortie.rates().descentFeetPerMinute() / STEPS_PER_MINUTE;
+    // The first pass limits how soon the aircraft gets there, and the second how long it can stay.
+    for (int step = 0; step < stepCount; step++) {
+      double reached = step == 0 ? best[0] : best[step - 1] + (side.isHigh() ? climb : descent);
+      boolean isUnknown = changing.get(step) && timeOf(step) <= agreedUs + REACTION_US;
+      best[step] = isUnknown ? least[step] : Math.max(least[step], Math.min(best[step], reached));
+    }
+    for (int step = stepCount - 2; step >= 0; step--) {
+      double left = best[step + 1] + (side.isHigh() ? descent : climb);
+      best[step] = Math.max(least[step], Math.min(best[step], left));
+    }
+    return best;
+  }
+
+  private long timeOf(int step) {
+    return sortie.startUs() + step * STEP_US;
+  }
+
+  /** Returns the steps of a period, which is rounded outward. */
+  private IntStream stepsBetween(long fromUs, long untilUs) {
+    return IntStream.rangeClosed(
+        Math.clamp(Math.floorDiv(fromUs - sortie.startUs(), STEP_US), 0, stepCount),
+        Math.clamp(Math.ceilDiv(untilUs - sortie.startUs(), STEP_US), -1, stepCount - 1));
+  }
+}
