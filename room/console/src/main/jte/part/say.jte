@@ -6,6 +6,7 @@
 @param hotline.text.Sentence phrase
 <div class="whole advice to-pilot">
   @for(var caution : cautions)<p class="caution">${AlarmShapes.renderShape("p2")} ${page.localise(caution)}</p>@endfor
+  @if(hotline.alarms.SpokenLevels.needsQnh(phrase))<p class="caution">${AlarmShapes.renderShape("p3")} ${page.text("say.qnh")}</p>@endif
   <p class="note">${label}</p>
   <div class="pilot-call"><p class="phrase">${page.localise(phrase)}</p></div>
 </div>

@@ -13,6 +13,7 @@
   @template.part.say(page, page.text("say.label.planned"), List.of(), all.getFirst().phrase())
   @if(linked)<a href="${page.noticeUrl(all.getFirst().entity())}">${page.text("todo.details")}</a>@endif
 @else
+  @if(shown.stream().anyMatch(each -> hotline.alarms.SpokenLevels.needsQnh(each.phrase())))<p class="whole note">${page.text("say.qnh")}</p>@endif
   <ul class="whole pilots">
     @for(var each : shown)
       <li data-key="${each.id()}">

@@ -222,7 +222,7 @@ final class ChangesLine {
   private void assertUnrecordedChangeCanBeDeclared() throws IOException {
     awaitStage("CLIMBING", "CHANGE_NOT_RECORDED");
     assertThat(site.run("south", "notice instructions").toString())
-        .contains("hold at", "flight level 280 through 290");
+        .contains("hold at", "flight level 280 to flight level 290");
     JsonNode before = awaitFlight(site, "CLIMBING");
     assertThat(before.get("version").asInt()).isEqualTo(2);
     assertThat(before.get("volumes").toString()).doesNotContain("FL290");

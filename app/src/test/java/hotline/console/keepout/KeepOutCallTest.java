@@ -56,7 +56,8 @@ class KeepOutCallTest {
 
   private static final Pattern POINT =
       Pattern.compile("(\\d+)°(\\d+)'([NS]) (\\d+)°(\\d+)'([EW])|@(\\d+)@");
-  private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:00Z)");
+  private static final Pattern TIME =
+      Pattern.compile("(?<![\\d.])(\\d\\d)(\\d\\d)(?![\\d-])(?:\\D{1,16}(\\d{4}-\\d\\d-\\d\\d))?");
 
   /** The words by which a listener understands a call. */
   private record Words(
@@ -343,7 +344,10 @@ class KeepOutCallTest {
 
   private static long nextTimeUs(Matcher times) {
     assertThat(times.find()).isTrue();
-    return Instant.parse(times.group(1) + "T" + times.group(2)).toEpochMilli() * 1_000;
+    String date = times.group(3) == null ? "2031-03-04" : times.group(3);
+    return Instant.parse("%sT%s:%s:00Z".formatted(date, times.group(1), times.group(2)))
+            .toEpochMilli()
+        * 1_000;
   }
 
   @Test

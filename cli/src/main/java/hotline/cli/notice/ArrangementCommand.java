@@ -88,12 +88,15 @@ public final class ArrangementCommand {
                         RefusalCodes.NOT_ARRANGEABLE,
                         conflict + " does not name one exact conflict. See \"conflict list\".")),
         (output, draft) -> {
-          output.printLine("levels  " + formatFigures(draft.ownLevel(), draft.otherLevel(), draft.levelsNote()));
-          output.printLine("times   " + formatFigures(draft.ownTime(), draft.otherTime(), draft.timesNote()));
+          output.printLine(
+              "levels  " + formatFigures(draft.ownLevel(), draft.otherLevel(), draft.levelsNote()));
+          output.printLine(
+              "times   " + formatFigures(draft.ownTime(), draft.otherTime(), draft.timesNote()));
         });
   }
 
-  private static String formatFigures(@Nullable Object own, @Nullable Object other, @Nullable Object note) {
+  private static String formatFigures(
+      @Nullable Object own, @Nullable Object other, @Nullable Object note) {
     return own == null
         ? String.valueOf(note)
         : own + " (ours), " + other + " (theirs)" + (note == null ? "" : ". " + note);

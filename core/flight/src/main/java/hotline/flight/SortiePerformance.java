@@ -1,7 +1,6 @@
 package hotline.flight;
 
 import hotline.airspace.Circle;
-import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.EarthSurface;
@@ -132,7 +131,9 @@ public final class SortiePerformance implements Performance {
       long bestReach = side.bestReachIn(volume);
       long leastReach = side.leastReachIn(volume);
       boolean isChange = !level.contains(volume);
-      stepsBetween(volume.volume().times().startUs() + marginUs, volume.volume().times().endUs() - marginUs)
+      stepsBetween(
+              volume.volume().times().startUs() + marginUs,
+              volume.volume().times().endUs() - marginUs)
           .forEach(step -> {
             best[step] = Math.max(best[step], (double) bestReach);
             least[step] = Math.min(least[step], (double) leastReach);

@@ -1,6 +1,5 @@
 package hotline.console;
 
-import hotline.text.Sentence;
 import hotline.alarms.AcknowledgedItems;
 import hotline.alarms.TodoService;
 import hotline.api.RecordUnavailableException;
@@ -29,6 +28,7 @@ import hotline.api.request.KeepOutRequest;
 import hotline.api.view.ArrangementViews;
 import hotline.api.view.KeepOutViews;
 import hotline.api.view.traffic.AlertViews;
+import hotline.text.Sentence;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -338,7 +338,14 @@ public abstract class FakeFeatures
   public Optional<ArrangementViews.ArrangementDraft> arrangementDraft(String conflict) {
     return Optional.of(
         new ArrangementViews.ArrangementDraft(
-            SampleArrangements.region(), null, null, null, null, false, Sentence.of("arrangement.no-levels.near-terrain"), Sentence.of("arrangement.no-times")));
+            SampleArrangements.region(),
+            null,
+            null,
+            null,
+            null,
+            false,
+            Sentence.of("arrangement.no-levels.near-terrain"),
+            Sentence.of("arrangement.no-times")));
   }
 
   @Override

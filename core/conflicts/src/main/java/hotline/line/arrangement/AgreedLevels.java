@@ -49,7 +49,8 @@ public final class AgreedLevels {
   /**
    * Levels that leave the other flight as much as this party's flight can give.
    *
-   * @param share how much of the heights of its climbs and descents the other flight may use, from 0 to 1
+   * @param share how much of the heights of its climbs and descents the other flight may use, from
+   *     0 to 1
    */
   private record Offer(Vertical levels, double share) {}
 
@@ -244,7 +245,10 @@ public final class AgreedLevels {
           }
           return switch (limit) {
             // A level that all volumes keep needs no rate.
-            case BEYOND_OWN_RATES -> Math.max(performance.reachAtRates(region, side), reachIn(own, region, side::leastReachIn));
+            case BEYOND_OWN_RATES ->
+                Math.max(
+                    performance.reachAtRates(region, side),
+                    reachIn(own, region, side::leastReachIn));
             case NEAR_TERRAIN -> performance.reachOverTerrain(region, side);
             default -> reachIn(own, region, side::bestReachIn);
           };

@@ -10,8 +10,9 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 
 /**
- * A sortie of North that climbs or descends over an orbit of South. The officers agree to the levels
- * of the form, and North's pilot then flies them or not. The rate and the orbit's levels are drawn.
+ * A sortie of North that climbs or descends over an orbit of South. The officers agree to the
+ * levels of the form, and North's pilot then flies them or not. The rate and the orbit's levels are
+ * drawn.
  */
 final class AgreedLevelPass extends ArrangedScenes implements AutoCloseable {
   /** What North's pilot does. */
@@ -30,6 +31,7 @@ final class AgreedLevelPass extends ArrangedScenes implements AutoCloseable {
   private static final int AIRFIELD_NM = 36;
 
   private static final int SECONDS_PER_NM = 10;
+  private static final int END_S = START_S + AIRFIELD_NM * SECONDS_PER_NM;
 
   private final int rateFpm;
   private final int orbitTopFt;
@@ -50,11 +52,11 @@ final class AgreedLevelPass extends ArrangedScenes implements AutoCloseable {
         .heightTo(CRUISE_FT, pilot == Pilot.KEEPS ? rateFpm : rateFpm / 4.0);
     agreeAndFly(
         "%s [take off 500 ft, 360 kt, rate %d ft/min] to %s [FL200]",
-        place(0, -AIRFIELD_NM), place(0, AIRFIELD_NM), START_S + AIRFIELD_NM * SECONDS_PER_NM);
+        place(0, -AIRFIELD_NM), place(0, AIRFIELD_NM));
     if (pilot == Pilot.KEEPS) {
-      scene.mustNotHaveSounded(20, 1_000, BREACH + "|" + ALERT);
+      scene.mustNotHaveSounded(20, END_S, BREACH + "|" + ALERT);
     } else {
-      scene.mustHaveSounded(START_S, 1_000, BREACH);
+      scene.mustHaveSounded(START_S, END_S, BREACH);
     }
   }
 
@@ -68,16 +70,21 @@ final class AgreedLevelPass extends ArrangedScenes implements AutoCloseable {
         .heightTo(GROUND_FT, rateFpm);
     agreeAndFly(
         "%s [FL200, 360 kt, rate %d ft/min] to %s [land 500 ft]",
-        place(0, -20), place(0, AIRFIELD_NM), START_S + 34 * SECONDS_PER_NM);
-    scene.mustNotHaveSounded(20, 1_000, BREACH + "|" + ALERT);
+        place(0, -20), place(0, AIRFIELD_NM));
+    scene.mustNotHaveSounded(20, END_S, BREACH + "|" + ALERT);
   }
 
-  private void agreeAndFly(String legs, String from, String to, int untilS) {
+  private void agreeAndFly(String legs, String from, String to) {
     var _ = scene.aircraft("ORLAN1", -1, 0).flies(0, 200, orbitTopFt - 2_000).turns(3);
     var route =
         new NoticeRequest.Route(
             List.of(String.format(Locale.ROOT, legs, from, rateFpm, to)),
-            null, null, null, at(START_S).toString(), null, null);
+            null,
+            null,
+            null,
+            at(START_S).toString(),
+            null,
+            null);
     declareBoth(
         NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build(),
         block("ORLAN1", SceneArea.circle(6).between(orbitTopFt - 2_000, orbitTopFt)));
@@ -87,7 +94,7 @@ final class AgreedLevelPass extends ArrangedScenes implements AutoCloseable {
     assertThat(scene.north.api().submit(levels("FL200", "FL070")).sentence().key())
         .isEqualTo("arrangement.refused.beyond-own-rates");
     arrange(levels(requireNonNull(draft.ownLevel()), requireNonNull(draft.otherLevel())));
-    scene.playUntil(untilS);
+    scene.playUntil(END_S);
   }
 
   @Override

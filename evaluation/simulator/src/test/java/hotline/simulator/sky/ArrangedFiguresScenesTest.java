@@ -1,9 +1,9 @@
 package hotline.simulator.sky;
 
-import hotline.api.request.ArrangementRequest;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.request.ArrangementRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.ArrangementViews.ArrangementDraft;
@@ -67,12 +67,19 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
 
   @Test
   void routeOfABroadFlightWarnsItsOfficerBeforeAgreeing() {
-    declareBoth(crossing("HAWK1", true, 600).toBuilder().broad(true).build(), block("ORLAN1", BLOCK));
+    declareBoth(
+        crossing("HAWK1", true, 600).toBuilder().broad(true).build(), block("ORLAN1", BLOCK));
     var _ = draft();
 
     scene.south.submits(
         new ArrangementRequest.Propose(
-            conflict(scene.south).reference(), ArrangementForm.LEVELS, "FL155", "FL145", null, null, null));
+            conflict(scene.south).reference(),
+            ArrangementForm.LEVELS,
+            "FL155",
+            "FL145",
+            null,
+            null,
+            null));
     play(2);
 
     var proposal = requireNonNull(conflict(scene.north).proposal());

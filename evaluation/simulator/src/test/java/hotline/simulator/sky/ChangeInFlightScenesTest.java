@@ -146,7 +146,8 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     assertThat(answer.reasons().toString()).contains("South", "in the way");
     var _ = accept(answer, TakeOffChoice.NOW);
     assertBothRoomsShowAConflict();
-    assertThat(phrase()).contains("climb and maintain block flight level 260 through 270");
+    assertThat(phrase())
+        .contains("climb to and maintain block flight level 260 to flight level 270");
   }
 
   @Test
@@ -161,7 +162,7 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     var _ = accept(answer, TakeOffChoice.WAIT);
     scene.playUntil(20);
     assertThat(scene.south.api().conflicts().conflicts(false)).isEmpty();
-    assertThat(phrase()).containsPattern("at \\d{4} climb and maintain block");
+    assertThat(phrase()).containsPattern("at \\d{4} climb to and maintain block");
   }
 
   @Test
@@ -171,7 +172,7 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     var _ = make(new ChangeInFlight(hawk, FlightChange.LEVEL, "FL170", false, null, null));
 
     assertThat(phrase())
-        .contains("climb and maintain flight level 170, then flight level 150 on leaving the hold");
+        .contains("climb to flight level 170, on leaving the hold descend to flight level 150");
   }
 
   @Test
@@ -183,7 +184,7 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     var _ = make(new ChangeInFlight(hawk, FlightChange.LEVEL, "FL200", false, null, null));
     assertThat(phrase())
         .matches(
-            "HAWK1, hold at [^,]* until \\d{4}, maintain flight level 200, then flight level 150 on leaving the hold");
+            "HAWK1, hold at [^,]* until \\d{4}, maintain flight level 200, on leaving the hold descend to flight level 150");
 
     var _ = make(new ChangeInFlight(hawk, FlightChange.LEAVE, null, null, null, null));
     assertThat(phrase()).contains("flight level 200", "leave the hold").doesNotContain("until");
@@ -192,7 +193,16 @@ class ChangeInFlightScenesTest extends CrossingScenes {
     var _ = make(divert(-60, 40));
     assertThat(phrase())
         .matches("HAWK1, maintain flight level 200, divert direct to [^,]*")
-        .endsWith(legs().getLast().place());
+        .doesNotContainPattern("\\d\\.\\d");
+  }
+
+  @Test
+  void descentToAnAltitudeIsReadOutAsADescent() {
+    launch(patrol("FL150"));
+
+    var _ = make(new ChangeInFlight(hawk, FlightChange.LEVEL, "5000 ft AMSL", true, null, null));
+
+    assertThat(phrase()).contains("descend to altitude 5000 feet");
   }
 
   @Test
@@ -336,7 +346,7 @@ class ChangeInFlightScenesTest extends CrossingScenes {
 
     var _ = make(stay(10));
     assertThat(legs().get(2).span().end()).isBetween(at(900), at(965));
-    assertThat(phrase()).contains("your departure from");
+    assertThat(phrase()).contains("depart from");
 
     southDeclares(SceneArea.circle(3).around(0, 20).between(9_000, 11_000).from(0).until(360));
     assertThat(ready(scene.north, hawk).result()).isEqualTo(TakeOffResult.WAIT);

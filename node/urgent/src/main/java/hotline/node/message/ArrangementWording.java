@@ -36,27 +36,6 @@ public final class ArrangementWording {
     };
   }
 
-  /** Returns what the pilot of one of the two flights has to do. */
-  public static Sentence instruction(Arrangement arrangement, EntityId flight) {
-    return switch (arrangement.method()) {
-      case Arrangement.Vertical(EntityId upper, var atOrAbove, var atOrBelow) ->
-          upper.equals(flight)
-              ? Sentence.of("arrangement.pilot.above", spoken(atOrAbove))
-              : Sentence.of("arrangement.pilot.below", spoken(atOrBelow));
-      case Arrangement.Sequential(EntityId first, long leftByUs, long notBeforeUs) ->
-          first.equals(flight)
-              ? Sentence.of("arrangement.pilot.first", Micros.toInstant(leftByUs))
-              : Sentence.of("arrangement.pilot.second", Micros.toInstant(notBeforeUs));
-      case Arrangement.InWords(String words) -> Sentence.verbatim(words);
-    };
-  }
-
-  private static Sentence spoken(Arrangement.Level level) {
-    return level.isAboveSea()
-        ? Sentence.of("arrangement.pilot.altitude", Long.toString(level.feet()))
-        : Sentence.of("arrangement.pilot.level", Long.toString(level.feet() / 100));
-  }
-
   public static Sentence reason(Arrangement.EndReason reason) {
     return Sentence.displayNameOf("arrangement.reason", reason);
   }

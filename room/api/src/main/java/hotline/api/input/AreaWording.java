@@ -62,12 +62,7 @@ public final class AreaWording {
     long reachMm = centre.distanceMm(farthest(points, centre)) + radiusMm;
     if (reachMm <= SMALL_RADIUS_MM
         || Math.PI * reachMm * reachMm <= AREA_RATIO_MAX * sizeMm2(points, radiusMm, centre)) {
-      Spoken spoken =
-          landmarks
-              .apply(centre)
-              .map(each -> fromLandmark(each, centre))
-              .filter(each -> each.errorMm() <= Math.max(LANDMARK_ERROR_MAX_MM, reachMm / 10))
-              .orElseGet(() -> byCoordinates(centre));
+      Spoken spoken = describePoint(centre, Math.max(LANDMARK_ERROR_MAX_MM, reachMm / 10));
       return Sentence.of(
           "keep-out.where.circle", spoken.words(), formatMiles(reachMm + spoken.errorMm()));
     }
@@ -85,6 +80,19 @@ public final class AreaWording {
     }
     Sentence polygon = Sentence.of("area.corners", list);
     return marginMm == 0 ? polygon : Sentence.of("area.margin", polygon, formatMiles(marginMm));
+  }
+
+  /** Describes a point to within a mile: by a name, one bearing and distance, or whole minutes. */
+  public Sentence describePoint(Position at) {
+    return describePoint(at, LANDMARK_ERROR_MAX_MM).words();
+  }
+
+  private Spoken describePoint(Position at, long errorMaxMm) {
+    return landmarks
+        .apply(at)
+        .map(each -> fromLandmark(each, at))
+        .filter(each -> each.errorMm() <= errorMaxMm)
+        .orElseGet(() -> byCoordinates(at));
   }
 
   /** Returns the point halfway between two points that are far apart. */

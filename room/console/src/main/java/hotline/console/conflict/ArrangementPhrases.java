@@ -1,5 +1,7 @@
 package hotline.console.conflict;
 
+import hotline.airspace.Position;
+import hotline.alarms.SpokenTimes;
 import hotline.alarms.TitleNames;
 import hotline.api.view.ArrangementViews.ArrangementRegion;
 import hotline.api.view.ArrangementViews.PilotReminder;
@@ -51,16 +53,20 @@ public final class ArrangementPhrases {
         Format.periodHtml(region.start(), region.end(), page.now()));
   }
 
-  /** Returns the words that are read out to the pilot. */
+  /** Returns the words that are read out to the pilot. Their area contains the agreed one. */
   public static Sentence forPilot(PageContext page, PilotReminder reminder) {
     ArrangementRegion region = reminder.arrangement().region();
+    var centre = new Position(region.centre().latNanodegrees(), region.centre().lngNanodegrees());
     return Sentence.of(
         "arrangement.pilot",
         new TitleNames.Identifier(reminder.name()),
-        region.radiusMm() / NAUTICAL_MILE_MM,
-        PlaceName.describe(page, region.centre()),
-        region.start(),
-        region.end(),
+        page.api()
+            .fieldReader()
+            .placeReader()
+            .areaWording()
+            .describe(List.of(centre), region.radiusMm()),
+        SpokenTimes.of(region.start(), page.now()),
+        SpokenTimes.of(region.end().plusSeconds(59), page.now()),
         reminder.arrangement().instruction());
   }
 

@@ -227,12 +227,17 @@ final class SortieChange {
             .filter(each -> each.volume().times().overlaps(new TimeInterval(atUs, atUs + 1)))
             .map(each -> each.volume().heights())
             .toList();
-    if (present.isEmpty() || present.stream().anyMatch(each -> each.datum() != to.datum())) {
+    // A flight level and an altitude are compared as in the standard atmosphere.
+    List<Heights> heights =
+        present.stream()
+            .map(each -> new Heights(each.datum(), each.floor(), each.ceiling()))
+            .toList();
+    if (heights.isEmpty()) {
       return 0;
     }
-    return present.stream().allMatch(each -> each.ceiling() <= to.floor())
+    return heights.stream().allMatch(each -> each.ceilingFeet() <= to.floorFeet())
         ? 1
-        : present.stream().allMatch(each -> each.floor() >= to.ceiling()) ? -1 : 0;
+        : heights.stream().allMatch(each -> each.floorFeet() >= to.ceilingFeet()) ? -1 : 0;
   }
 
   /** The stay ends on a whole minute, because that is how its end is passed to the pilot. */

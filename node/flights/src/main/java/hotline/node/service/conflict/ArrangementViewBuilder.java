@@ -5,8 +5,8 @@ import hotline.api.view.ArrangementViews;
 import hotline.api.view.ArrangementViews.ArrangementDraft;
 import hotline.api.view.ArrangementViews.ArrangementForm;
 import hotline.api.view.ArrangementViews.ArrangementRegion;
-import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.AgreedLevels;
+import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.base.EntityId;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.EndReason;
@@ -56,7 +56,7 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         ArrangementWording.method(
             arrangement,
             flight -> TitleNames.party(flight.equals(own) ? context.party() : pair.otherParty())),
-        ArrangementWording.instruction(arrangement, own),
+        ArrangementCall.of(arrangement, own),
         explain(pair, status),
         ending != null && ending.reason() == EndReason.OFFICER ? ending.party() : null,
         isAgreed && watch.isPilotOverdue(proposal, own),

@@ -17,18 +17,13 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Words the amendments of a flight as an instruction to its pilot. */
 final class AmendmentWording {
   /** Entering a flight again can round its times, which is not worth a radio call. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
-
-  private static final Pattern FLIGHT_LEVEL = Pattern.compile("(?i)FL ?0*(\\d+)");
 
   private AmendmentWording() {}
 
@@ -143,7 +138,7 @@ final class AmendmentWording {
    * @param amendedInFlight when the flight was amended, or null if it was on the ground
    */
   static Instruction describe(
-      Version now, List<Version> earlier, @Nullable Instant amendedInFlight) {
+      Version now, List<Version> earlier, @Nullable Instant amendedInFlight, SpokenPlaces places) {
     boolean isAirborne = amendedInFlight != null;
     Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight;
     List<Sentence> written = new ArrayList<>();
@@ -158,7 +153,7 @@ final class AmendmentWording {
                 "pilot.legs",
                 new TitleNames.Identifier(
                     String.join(", ", Set.copyOf(all).size() == 1 ? all.subList(0, 1) : all))));
-        levels.addAll(speakLegs(now, earlier, from));
+        levels.addAll(speakLegs(now, earlier, from, places));
       }
     } else if (!otherLevels.isEmpty()) {
       Instruction words = describeLevels(now, otherLevels, isAirborne);
@@ -187,7 +182,7 @@ final class AmendmentWording {
     }
     if (earlier.stream().anyMatch(each -> !each.place().equals(now.place()))) {
       written.add(Sentence.of("pilot.route"));
-      spoken.add(speakPlace(now, from));
+      spoken.add(speakPlace(now, from, places));
     }
     if (endsAnew || (startsAnew && !now.start().isAfter(from))) {
       spoken.add(
@@ -212,19 +207,18 @@ final class AmendmentWording {
   }
 
   /** Names the points that are still ahead, or the area. */
-  private static Sentence speakPlace(Version now, Instant from) {
+  private static Sentence speakPlace(Version now, Instant from, SpokenPlaces places) {
     if (now.legs().isEmpty() && now.where().isBlank()) {
       return Sentence.of("pilot.amended");
     }
     if (!now.isRoute()) {
       return Sentence.of(
-          "say.plan.area",
-          new TitleNames.Identifier(String.join(", ", now.where().lines().toList())));
+          "say.plan.area", places.of(String.join(", ", now.where().lines().toList())));
     }
     List<Sentence> points = new ArrayList<>();
     for (EnteredSortie.Leg leg : now.legs()) {
       if (leg.span().end().isAfter(from)) {
-        var place = new TitleNames.Identifier(leg.place());
+        Sentence place = places.of(leg.place());
         points.add(
             leg.kind() == EnteredSortie.Kind.STAY
                 ? Sentence.of(
@@ -236,7 +230,7 @@ final class AmendmentWording {
       }
     }
     return points.isEmpty()
-        ? Sentence.of("say.plan.route", new TitleNames.Identifier(now.where()))
+        ? Sentence.of("say.plan.route", places.of(now.where()))
         : Sentence.join(", ", points);
   }
 
@@ -244,7 +238,8 @@ final class AmendmentWording {
    * Names each level that has changed on a leg that is still ahead, with the place at which it
    * begins.
    */
-  private static List<Sentence> speakLegs(Version now, List<Version> earlier, Instant from) {
+  private static List<Sentence> speakLegs(
+      Version now, List<Version> earlier, Instant from, SpokenPlaces places) {
     List<Sentence> parts = new ArrayList<>();
     @Nullable String lastSpoken = null;
     for (int i = 0; i < now.legs().size(); i++) {
@@ -274,11 +269,8 @@ final class AmendmentWording {
           isPresent || i == 0
               ? level
               : leg.kind() == EnteredSortie.Kind.STAY
-                  ? Sentence.of("say.plan.in-orbit", new TitleNames.Identifier(leg.place()), level)
-                  : Sentence.of(
-                      "say.plan.after",
-                      new TitleNames.Identifier(now.legs().get(i - 1).place()),
-                      level));
+                  ? Sentence.of("say.plan.in-orbit", places.of(leg.place()), level)
+                  : Sentence.of("say.plan.after", places.of(now.legs().get(i - 1).place()), level));
       lastSpoken = hasChanged ? leg.level() : null;
     }
     return parts;
@@ -286,17 +278,12 @@ final class AmendmentWording {
 
   /** Returns 1 or -1 if a leg lies wholly above or below all of some others, and otherwise 0. */
   private static int directionTo(EnteredSortie.Leg leg, List<EnteredSortie.Leg> before) {
-    if (before.isEmpty()
-        || Stream.concat(Stream.of(leg), before.stream())
-            .anyMatch(it -> !it.level().startsWith("FL"))) {
-      return 0;
-    }
-    if (before.stream().allMatch(it -> it.span().ceilingFeet() < leg.span().floorFeet())) {
-      return 1;
-    }
-    return before.stream().allMatch(it -> it.span().floorFeet() > leg.span().ceilingFeet())
-        ? -1
-        : 0;
+    List<Integer> directions =
+        before.stream()
+            .map(each -> ChangePhrases.directionBetween(each.level(), leg.level()))
+            .distinct()
+            .toList();
+    return directions.size() == 1 ? directions.getFirst() : 0;
   }
 
   /** Returns the end that a pilot would assume who knows the earlier version and the new start. */
@@ -328,7 +315,10 @@ final class AmendmentWording {
    */
   private static boolean isBelow(Version lower, Version upper) {
     if (lower.band().datum() != upper.band().datum()) {
-      return false;
+      return !lower.levels().isEmpty()
+          && !upper.levels().isEmpty()
+          && ChangePhrases.directionBetween(lower.levels().getLast(), upper.levels().getFirst())
+              > 0;
     }
     if (lower.levels().size() == 1
         && upper.levels().size()
@@ -352,13 +342,7 @@ final class AmendmentWording {
     if (lowest.equals(highest)) {
       return SpokenLevels.of(lowest);
     }
-    Matcher top = FLIGHT_LEVEL.matcher(highest);
-    return Sentence.of(
-        "say.block",
-        SpokenLevels.of(lowest),
-        top.matches() && FLIGHT_LEVEL.matcher(lowest).matches()
-            ? top.group(1)
-            : SpokenLevels.of(highest));
+    return Sentence.of("say.block", SpokenLevels.asLimit(lowest), SpokenLevels.asLimit(highest));
   }
 
   private static boolean differ(Instant one, Instant other) {

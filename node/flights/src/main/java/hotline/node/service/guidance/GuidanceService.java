@@ -4,6 +4,7 @@ import hotline.airspace.AgreedMinima;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.input.FieldReader;
 import hotline.api.query.GuidanceApi;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
@@ -214,7 +215,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                           ChangePhrases.summarise(made),
                           null,
                           false,
-                          Sentence.join(", ", List.of(name, ChangePhrases.speak(made)))));
+                          Sentence.join(
+                              ", ", List.of(name, ChangePhrases.speak(made, spokenPlaces())))));
                 }));
   }
 
@@ -354,7 +356,13 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         versions.subList(1, versions.size()),
         amendments.isAirborne()
             ? findLive(current.entity()).map(it -> Micros.toInstant(it.saidUs())).orElse(null)
-            : null);
+            : null,
+        spokenPlaces());
+  }
+
+  private SpokenPlaces spokenPlaces() {
+    return new SpokenPlaces(
+        new FieldReader(context.inputReader(), _ -> {}).placeReader().areaWording());
   }
 
   /** Confirms instructions. One that has changed since the officer read it remains listed. */

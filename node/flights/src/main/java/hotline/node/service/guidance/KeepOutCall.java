@@ -2,7 +2,9 @@ package hotline.node.service.guidance;
 
 import hotline.airspace.TimeInterval;
 import hotline.alarms.SpokenLevels;
+import hotline.alarms.SpokenTimes;
 import hotline.api.view.KeepOutViews.KeepOutLabel;
+import hotline.node.base.Micros;
 import hotline.text.Sentence;
 import java.time.Instant;
 
@@ -14,17 +16,20 @@ public final class KeepOutCall {
 
   /** Returns the call, without the call sign. The period is rounded outward to minutes. */
   public static Sentence of(KeepOutLabel label, TimeInterval period, long nowUs) {
+    Instant now = Micros.toInstant(nowUs);
     long startMinute = period.startUs() / MINUTE_US;
     return Sentence.of(
         "say.effective",
         SpokenLevels.stayClearOf(label),
         startMinute <= nowUs / MINUTE_US
             ? Sentence.of("say.effective.now")
-            : Sentence.of("say.effective.from", Instant.ofEpochSecond(60 * startMinute)),
+            : Sentence.of(
+                "say.effective.from", SpokenTimes.of(Instant.ofEpochSecond(60 * startMinute), now)),
         period.endUs() > TimeInterval.MAX_US - MINUTE_US
             ? Sentence.of("say.effective.open")
             : Sentence.of(
                 "say.effective.until",
-                Instant.ofEpochSecond(60 * Math.ceilDiv(period.endUs(), MINUTE_US))));
+                SpokenTimes.of(
+                    Instant.ofEpochSecond(60 * Math.ceilDiv(period.endUs(), MINUTE_US)), now)));
   }
 }

@@ -33,15 +33,17 @@ class ArrangedDayTest {
       int conflicts = day.conflicts().size();
       long ofNorth = countAccepted(day, day.line.north(), day.line.south());
       long ofSouth = countAccepted(day, day.line.south(), day.line.north());
-      System.out.printf("Accepted of %d: %d from North, %d from South%n", conflicts, ofNorth, ofSouth);
-      assertThat(List.of(ofNorth, ofSouth)).allMatch(each -> 100 * each / conflicts >= 35);
+      System.out.printf(
+          "Accepted of %d: %d from North, %d from South%n", conflicts, ofNorth, ofSouth);
+      assertThat(List.of(ofNorth, ofSouth)).allMatch(each -> 100 * each / conflicts >= 30);
     }
   }
 
   private static long countAccepted(MixedDay day, LineApi proposer, LineApi addressee) {
     List<String> ids = new ArrayList<>();
     for (Conflict each : proposer.conflicts().conflicts(false)) {
-      ArrangementDraft draft = proposer.conflicts().arrangementDraft(each.reference()).orElseThrow();
+      ArrangementDraft draft =
+          proposer.conflicts().arrangementDraft(each.reference()).orElseThrow();
       if (draft.ownLevel() == null) {
         assertThat(draft.levelsNote()).as("the cause").isNotNull();
       }

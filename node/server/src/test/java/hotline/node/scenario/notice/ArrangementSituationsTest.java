@@ -201,7 +201,7 @@ class ArrangementSituationsTest extends ArrangementScenario {
 
     agree(NORTH, orlan, idOf(levels(SOUTH, orlan, "FL170", "FL130")));
 
-    assertThat(arrangement(NORTH).instruction()).hasToString("stay at or below flight level 130");
+    assertThat(arrangement(NORTH).instruction()).hasToString("maintain flight level 130 or below");
     for (String party : PARTIES) {
       assertThat(items(party))
           .extracting(ListedItem::kind)

@@ -97,8 +97,8 @@ class ArrangementsTest {
 
     assertSucceeded(line.south().submit(new ArrangementRequest.Decide(id, Step.AGREE)));
     awaitBoth(Conflict::arranged);
-    assertThat(arrangement(NORTH).instruction()).hasToString("stay at or above flight level 160");
-    assertThat(arrangement(SOUTH).instruction()).hasToString("stay at or below flight level 150");
+    assertThat(arrangement(NORTH).instruction()).hasToString("maintain flight level 160 or above");
+    assertThat(arrangement(SOUTH).instruction()).hasToString("maintain flight level 150 or below");
     assertThat(Languages.BUILT_IN.get("ru").format(arrangement(SOUTH).method()))
         .contains("FL160 или выше");
     assertThat(conflict(SOUTH).toBeAnsweredHere()).isFalse();

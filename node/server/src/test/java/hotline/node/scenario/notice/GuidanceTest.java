@@ -117,7 +117,7 @@ class GuidanceTest {
           line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ACTIVATED)));
       assertSucceeded(line.north().submit(new NoticeRequest.Shift(later, -2_000L, null, null)));
       assertThat(line.north().guidance().pilotInstructions().getFirst().phrase())
-          .hasToString("NOR3, descend and maintain flight level 300");
+          .hasToString("NOR3, descend to flight level 300");
       assertSucceeded(
           line.north().submit(new NoticeRequest.ChangeState(later, NoticeStatus.ENDED)));
 

@@ -15,8 +15,8 @@ import hotline.api.view.traffic.TrackEmergency;
 import hotline.line.body.NoticeState;
 import hotline.line.terms.LevelBand;
 import hotline.node.base.Micros;
-import hotline.node.message.ArrangementWording;
 import hotline.node.service.common.AircraftText;
+import hotline.node.service.conflict.ArrangementCall;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.watch.WatchContext;
 import hotline.node.watch.alert.DangerItems;
@@ -217,8 +217,7 @@ public final class StripService {
         .find(BreachCheck.arrangementOf(breach))
         .map(each ->
             Sentence.of(
-                "todo.aircraft.breach.why",
-                ArrangementWording.instruction(each.arrangement(), each.flight())))
+                "todo.aircraft.breach.why", ArrangementCall.of(each.arrangement(), each.flight())))
         .orElseGet(() -> Sentence.of("todo.aircraft.breach.unknown"));
   }
 
