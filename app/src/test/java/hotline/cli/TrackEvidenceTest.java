@@ -188,7 +188,7 @@ class TrackEvidenceTest {
         "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
     seal(write(table), "track", "Log");
     Export chosen = export("--include-withheld");
-    assertThat(chosen.text("BUNDLE")).startsWith("hotline/4 ");
+    assertThat(chosen.text("BUNDLE")).startsWith("hotline/5 ");
     assertThat(chosen.text("derived/tracks.geojson")).contains("[[-58.300000000,-34.050000000]");
   }
 

@@ -2,6 +2,8 @@
 @import hotline.api.request.PointRequest
 @import hotline.console.notice.PointPage
 @import hotline.console.page.Format
+@import hotline.console.page.Option
+@import hotline.text.EncodedText
 @param hotline.console.page.PageContext page
 !{var list = PointPage.of(page);}
 <main class="page side" id="main">
@@ -54,6 +56,8 @@
           <span class="soft xs">${page.text("points.field.file")}</span>
           <input type="file" name="file" required>
         </label>
+        @template.part.select(load, "encoding", page.text("points.field.encoding"),
+            Option.of(EncodedText.CODE_PAGES, each -> each), none = page.text("points.encoding-unknown"))
         <label><input type="checkbox" name="${load.checkedFieldName("replace")}" value="yes"> ${page.text("points.field.replace")}</label>
         <button class="btn big">${page.text("points.load")}</button>
       `)

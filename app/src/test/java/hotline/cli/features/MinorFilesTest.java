@@ -26,7 +26,7 @@ class MinorFilesTest {
           metrics.token cookie.id api.url reserve urgent.keys own.party policy record.vkey
           outcomes.vkey blocked-passwords.txt officers/audit.log dted/8_46.dt0
           keep-outs.json unreadable.json other-mode.json watched.json lost-volumes.json
-          import-disclosure.json points.json clock.json
+          import-disclosure.json import-encodings.json points.json clock.json
           """
               .strip()
               .split("\\s+"));

@@ -314,6 +314,12 @@ abstract class ImportCommand extends NoticeTransferCommands {
     for (SpreadsheetViews.ImportQuestion each : result.spreadsheet().questions()) {
       String choices = each.choices().isEmpty() ? "VALUE" : String.join("|", each.choices());
       output.printLine(each.question() + " Answer with --map " + each.setting() + "=" + choices);
+      for (int i = 0; i < each.previews().size(); i++) {
+        output.printLine(
+            "  "
+                + Sentence.of(
+                    "import.encoding-choice", each.choices().get(i), each.previews().get(i)));
+      }
     }
     printDisclosure(output, selected);
     result.replies().forEach(reply -> output.printLine(reply.sentence().toString()));

@@ -101,7 +101,7 @@ abstract class NoticeTransferCommands {
     SavedNotice[] saved;
     try {
       String text =
-          TextDecoder.strict(file.toString()).decodeAll(node.readFile(file, FILE_BYTES_MAX));
+          TextDecoder.decodeStrictly(node.readFile(file, FILE_BYTES_MAX), file.toString());
       saved =
           JSON.readValue(
               AMBIGUOUS_METRES_PATTERN.matcher(text).replaceAll("$0\\0"), SavedNotice[].class);

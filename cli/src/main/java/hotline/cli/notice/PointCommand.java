@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -75,7 +76,7 @@ public final class PointCommand {
   }
 
   @Command(
-      description = "Adds the points of a CSV or GPX file.",
+      description = "Adds the points of a CSV, SeeYou, GPX or KML file.",
       footer = "hotline point load --data north points.csv")
   int load(
       @Mixin NodeOptions node,
@@ -83,9 +84,14 @@ public final class PointCommand {
               names = "--replace",
               description = "Also remove the entries that came from earlier files.")
           boolean replace,
-      @Parameters(paramLabel = "FILE", description = "The CSV or GPX file.") Path file) {
+      @Option(
+              names = "--encoding",
+              paramLabel = "NAME",
+              description = "The encoding of a file that is not in Unicode, such as windows-1252.")
+          @Nullable String encoding,
+      @Parameters(paramLabel = "FILE", description = "The list of points.") Path file) {
     return node.submit(
-        new PointRequest.Load(node.readFile(file, PointApi.FILE_BYTES_MAX), replace));
+        new PointRequest.Load(node.readFile(file, PointApi.FILE_BYTES_MAX), replace, encoding));
   }
 
   @Command(

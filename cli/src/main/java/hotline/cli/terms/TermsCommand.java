@@ -131,7 +131,7 @@ public final class TermsCommand {
 
   private static TermsRequest.Sheet parseSheet(Path file, byte[] bytes) {
     try {
-      return SheetFile.parseToml(TextDecoder.strict(file.toString()).decodeAll(bytes));
+      return SheetFile.parseToml(TextDecoder.decodeStrictly(bytes, file.toString()));
     } catch (BadInput e) {
       throw new RefusedException(RefusalCodes.NOT_UNDERSTOOD, e.sentence().toString());
     } catch (IllegalArgumentException e) {

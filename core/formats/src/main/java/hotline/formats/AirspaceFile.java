@@ -47,14 +47,14 @@ public final class AirspaceFile {
   private final long heapBytesMax;
   private long estimatedHeapBytes;
   private String formatName = "";
-  private boolean decodedAsWindows1252;
 
   private AirspaceFile(long heapBytesMax) {
     this.heapBytesMax = heapBytesMax;
   }
 
   /**
-   * Parses a file, detecting its format from its content.
+   * Parses a file, detecting its format from its content. A text must be in UTF-8, or have a byte
+   * order mark.
    *
    * @param heapBytesMax the maximum heap that the items may use, in bytes
    * @throws BadInput if the file is malformed, too large or contains no items
@@ -66,9 +66,7 @@ public final class AirspaceFile {
       if (isZip(bytes)) {
         file.readZip(bytes);
       } else {
-        byte[] text = CyrillicNotams.toUnicode(bytes);
-        file.detectFormatAndParse(
-            new ItemLimitedReader(new ByteArrayInputStream(text), text.length));
+        file.detectFormatAndParse(new ItemLimitedReader(bytes));
       }
     } catch (IOException e) {
       throw new BadInput("import.zip-damaged");
@@ -112,7 +110,6 @@ public final class AirspaceFile {
     } else {
       throw new BadInput("import.no-items");
     }
-    decodedAsWindows1252 |= reader.isEncodingGuessed();
   }
 
   /**
@@ -134,7 +131,7 @@ public final class AirspaceFile {
         if (isContent && UNREAD_ENTRY_PATTERN.matcher(name).matches()) {
           unreadName = AirspaceItem.truncate(entry.getName());
         } else if (isContent && name.endsWith(".kml")) {
-          ItemLimitedReader reader = new ItemLimitedReader(zip, remainingBytes);
+          ItemLimitedReader reader = ItemLimitedReader.ofEntry(zip, remainingBytes);
           detectFormatAndParse(reader);
           remainingBytes = reader.remainingByteAllowance();
         }
@@ -190,11 +187,6 @@ public final class AirspaceFile {
 
   public String formatName() {
     return formatName;
-  }
-
-  /** Returns whether the file's encoding had to be guessed, and Windows-1252 was assumed. */
-  public boolean isDecodedAsWindows1252() {
-    return decodedAsWindows1252;
   }
 
   /** Returns the estimated heap usage of the items, in bytes. */

@@ -63,6 +63,10 @@ final class AtsMessageParser {
   private static final Pattern WORD_OF_CHANGE =
       Pattern.compile("\\b(?:CNL|CANCEL|DLA|DELAY|CHG|CHANGE|POSTPONE|DISREGARD)|OTMEH");
 
+  /** Matches a Cyrillic letter before field 18, whose remarks may be in any language. */
+  private static final Pattern CYRILLIC_FIELD =
+      Pattern.compile("(?:[^-\\p{IsCyrillic}]*+-){0,6}+[^-\\p{IsCyrillic}]*+\\p{IsCyrillic}");
+
   private final List<String> fields;
 
   /** The text of field 18 and of any that follow it. A remark may contain hyphens. */
@@ -137,6 +141,9 @@ final class AtsMessageParser {
     if (mayBeChange && (named.isEmpty() || !part.isComplete())) {
       named.addAll(neighbours);
     }
+    if (!isMessage && PlanRemarks.mentionsLocalTime(part.text())) {
+      named.addAll(callSigns);
+    }
     return Set.copyOf(named);
   }
 
@@ -163,7 +170,13 @@ final class AtsMessageParser {
           ? parser.readPlan(part.line(), callSign, DisclosureWords.mentionsBroad(body))
           : parser.readUpdate(part.line(), type, callSign);
     } catch (BadInput e) {
-      return refused(part, callSign, e.sentence(), Set.of());
+      boolean isCyrillic =
+          CYRILLIC_FIELD.matcher(part.text()).lookingAt() && !type.equals(AtsText.OTHER_TEXT);
+      Sentence error =
+          isCyrillic || CyrillicNotams.FLIGHT_PLAN_PATTERN.matcher(part.text()).find()
+              ? Sentence.of("filed.cyrillic")
+              : e.sentence();
+      return refused(part, callSign, error, Set.of());
     }
   }
 
@@ -213,7 +226,10 @@ final class AtsMessageParser {
             !destination.group(3).isEmpty(),
             readEstimates(),
             taxi.matches("\\d\\d[0-5]\\d") ? FiledRouteParser.durationOf(taxi) : null,
-            PlanRemarks.read(FIXED_ITEM.matcher(otherInformation).replaceAll(" "), times));
+            PlanRemarks.read(
+                FIXED_ITEM.matcher(otherInformation).replaceAll(" "),
+                times,
+                List.of(departure.group(1), destination.group(1))));
     return new AtsMessage(
         line,
         "FPL",

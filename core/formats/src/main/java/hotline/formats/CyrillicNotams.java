@@ -1,7 +1,5 @@
 package hotline.formats;
 
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -14,8 +12,10 @@ import java.util.regex.Pattern;
 final class CyrillicNotams {
   private static final String CYRILLIC = "АБЦДЕФГХИЙКЛМНОПЩЯРСТУЖВЬЫЗ";
   private static final String LATIN = "ABCDEFGHIJKLMNOPQQRSTUVWXYZ";
-  private static final Charset WINDOWS_1251 = Charset.forName("windows-1251");
-  private static final int SNIFFED_BYTES = 16_384;
+
+  /** Matches the start of a flight plan in these letters, which is not converted. */
+  static final Pattern FLIGHT_PLAN_PATTERN =
+      Pattern.compile("(?mu)(?:\\(|^)\\h{0,9}(?i:ФПЛ|ПЛН)\\s{0,9}\\p{Pd}");
 
   private static final Pattern LETTER_PATTERN = Pattern.compile("\\p{IsCyrillic}");
   private static final Pattern Q_LINE_PATTERN =
@@ -38,14 +38,6 @@ final class CyrillicNotams {
           Pattern.compile("(?<=\\d{10}) ?РАСЧ\\p{L}*"), "EST");
 
   private CyrillicNotams() {}
-
-  /** Converts a bulletin from Windows-1251 to UTF-8, and returns any other file unchanged. */
-  static byte[] toUnicode(byte[] bytes) {
-    String start = new String(bytes, 0, Math.min(bytes.length, SNIFFED_BYTES), WINDOWS_1251);
-    return start.contains("НОТАМ")
-        ? new String(bytes, WINDOWS_1251).getBytes(StandardCharsets.UTF_8)
-        : bytes;
-  }
 
   /** Converts one line, which must be in upper case. */
   static String toIcao(String line) {

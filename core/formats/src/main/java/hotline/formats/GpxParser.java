@@ -204,8 +204,12 @@ final class GpxParser {
 
   /** Returns the position of the present element, or null if it is invalid or 0 N 0 E. */
   static @Nullable Position positionOf(XMLStreamReader xml) {
-    Double lat = numberOf(xml.getAttributeValue(null, "lat"), 90);
-    Double lng = numberOf(xml.getAttributeValue(null, "lon"), 180);
+    return positionOf(xml.getAttributeValue(null, "lat"), xml.getAttributeValue(null, "lon"));
+  }
+
+  static @Nullable Position positionOf(@Nullable String latitude, @Nullable String longitude) {
+    Double lat = numberOf(latitude, 90);
+    Double lng = numberOf(longitude, 180);
     return lat == null || lng == null || (lat == 0 && lng == 0)
         ? null
         : Position.ofDegrees(lat, lng);

@@ -1,12 +1,20 @@
 package hotline.formats;
 
 import hotline.text.BadInput;
+import hotline.text.EncodedText;
 import hotline.text.TextDecoder;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.commons.io.IOUtils;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 
 /**
  * A reader that limits the length of each item in a file, and thereby the memory that a parser can
@@ -15,19 +23,34 @@ import java.util.List;
  */
 final class ItemLimitedReader extends Reader {
   private static final int CHARS_PER_ITEM_MAX = 2_000_000;
-  private static final int READ_CHUNK_BYTES = 128 << 10;
+  private static final int CHUNK_CHARS = 128 << 10;
 
-  private final InputStream input;
-  private final TextDecoder decoder = TextDecoder.lenient("");
+  private final BoundedInputStream input;
+  private final Reader text;
+  private final long bytesMax;
   private CharBuffer decodedChunk = CharBuffer.allocate(0);
-  private long remainingByteAllowance;
   private int currentItemCharCount;
   private int currentItemLineNumber = 1;
   private boolean endOfInput;
 
-  ItemLimitedReader(InputStream input, long bytesMax) {
-    this.input = input;
-    this.remainingByteAllowance = bytesMax;
+  /** Opens a file that is in UTF-8, or has a byte order mark. */
+  ItemLimitedReader(byte[] file) throws IOException {
+    this(new ByteArrayInputStream(file), file.length, StandardCharsets.UTF_8);
+  }
+
+  private ItemLimitedReader(InputStream in, long bytesMax, Charset charset) throws IOException {
+    this.bytesMax = bytesMax;
+    input = BoundedInputStream.builder().setInputStream(in).setMaxCount(bytesMax + 1).get();
+    text = TextDecoder.open(input, charset);
+  }
+
+  /** Opens an XML document in an archive, in the encoding that it declares. */
+  static ItemLimitedReader ofEntry(InputStream entry, long bytesMax) throws IOException {
+    byte[] head = entry.readNBytes(EncodedText.HEAD_BYTES);
+    return new ItemLimitedReader(
+        new SequenceInputStream(new ByteArrayInputStream(head), CloseShieldInputStream.wrap(entry)),
+        bytesMax,
+        EncodedText.declaredIn(head).orElse(StandardCharsets.UTF_8));
   }
 
   /** Returns the beginning of the text without consuming it, so that its format can be detected. */
@@ -54,31 +77,30 @@ final class ItemLimitedReader extends Reader {
   }
 
   private void refillChunk() throws IOException {
-    while (!decodedChunk.hasRemaining() && !endOfInput) {
-      byte[] bytes = input.readNBytes(READ_CHUNK_BYTES);
-      remainingByteAllowance -= bytes.length;
-      if (remainingByteAllowance < 0) {
-        throw new BadInput("import.zip-too-large");
-      }
-      endOfInput = bytes.length == 0;
-      try {
-        String text = endOfInput ? decoder.finish() : decoder.decodeNext(bytes, 0, bytes.length);
-        // RFC 8142 puts a record separator before each line of GeoJSON; DOS ends files with 0x1a.
-        decodedChunk = CharBuffer.wrap(text.replace((char) 0x1e, ' ').replace((char) 0x1a, ' '));
-      } catch (BadInput e) {
-        List<Object> location = e.sentence().values();
-        throw new BadInput("import.malformed", location.get(1), location.get(2), "Unicode");
-      }
+    if (decodedChunk.hasRemaining() || endOfInput) {
+      return;
     }
+    char[] chars = new char[(int) Math.min(CHUNK_CHARS, bytesMax + 1)];
+    int count;
+    try {
+      count = IOUtils.read(text, chars);
+    } catch (BadInput e) {
+      List<Object> location = e.sentence().values();
+      throw new BadInput("import.malformed", location.get(1), location.get(2), "Unicode");
+    }
+    if (remainingByteAllowance() < 0) {
+      throw new BadInput("import.zip-too-large");
+    }
+    endOfInput = count < chars.length;
+    // RFC 8142 puts a record separator before each line of GeoJSON; DOS ends files with 0x1a.
+    decodedChunk =
+        CharBuffer.wrap(
+            new String(chars, 0, count).replace((char) 0x1e, ' ').replace((char) 0x1a, ' '));
   }
 
   /** Returns how many more bytes may be read before the size limit is exceeded. */
   long remainingByteAllowance() {
-    return remainingByteAllowance;
-  }
-
-  boolean isEncodingGuessed() {
-    return decoder.hasGuessedEncoding();
+    return bytesMax - input.getCount();
   }
 
   /** Leaves the underlying stream open, because an archive may have more entries. */

@@ -16,15 +16,26 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the free text of a flight plan may say about the flight. A remark is never understood, and
- * never changes a flight. It can name persons, so only these numbers are taken from it.
+ * never changes a flight. It can name persons, so only these numbers, and words that stand like the
+ * name of a place, are taken from it.
  *
  * @param heightsFeet the heights that it mentions
  * @param distanceMm the largest horizontal distance that it mentions, or 0
  * @param positions the coordinates that it mentions
- * @param hasOtherTime whether it mentions a time, a date or a duration that the plan does not have
+ * @param places the words that may name a place, as in {@code AT LSZG}
+ * @param mentionsLanding whether it mentions a landing on the way, such as a touch-and-go
+ * @param mayCancel whether it may say that the flight is cancelled or postponed
+ * @param hasOtherTime whether it mentions local time, or a time, a date or a duration that the plan
+ *     does not have
  */
 public record PlanRemarks(
-    List<Double> heightsFeet, long distanceMm, List<Position> positions, boolean hasOtherTime) {
+    List<Double> heightsFeet,
+    long distanceMm,
+    List<Position> positions,
+    List<String> places,
+    boolean mentionsLanding,
+    boolean mayCancel,
+    boolean hasOtherTime) {
   private static final int VALUES_MAX = 20;
   private static final long MINUTE_US = TimeUnit.MINUTES.toMicros(1);
 
@@ -67,16 +78,66 @@ public record PlanRemarks(
       Pattern.compile("\\b(?:HOLD|HLD|ORBIT|LOITER|DELAY|DLA|STAY|STOP|ON STATION|AIRWORK|D\\d)");
   private static final Pattern BARE_DATE = Pattern.compile("\\b[2-9]\\d(?:0\\d|1[0-2])[0-3]\\d\\b");
 
+  private static final Pattern LOCAL_TIME =
+      Pattern.compile(
+          "\\bLOCAL (?:STANDARD |SUMMER )?TIME|\\b(?:TIMES?|EOBT|ETD|ETA)(?: ARE| IS| IN| GIVEN){0,3}[ :]{1,2}(?:LOCAL|LCL|LOC|LT)\\b"
+              + "|\\d ?(?:LT|LCL|LOCAL)\\b|\\b(?:CES?T|EES?T|MES?Z|MSK|BST)\\b|\\b(?:UTC|GMT) ?[-+] ?\\d|\\bNOT (?:IN )?UTC"
+              + "|ВРЕМЯ (?:МЕСТН|МОСК)|(?:МЕСТН|МОСКОВСК)\\p{L}{0,4} ВРЕМ|(?<!\\p{L})МСК(?!\\p{L})|YEREL SAAT|توقيت (?:ال)?محلي");
+
+  /** To cancel IFR, or a plan after the landing, is a normal part of a flight. */
+  private static final Pattern CANCELLATION =
+      Pattern.compile(
+          "(?<!IFR |WILL |SARTIME )\\b(?:CANCEL|CNL|CNX|CANX|CXL)\\w{0,8}+(?! IFR| SAR)"
+              + "|\\b(?:POSTPONE|DISREGARD|SCRUBBED|WITHDRAWN|SUSPENDED|RESCHEDULED|DELAYED|CALLED OFF|NOT FLYING|WILL NOT (?:FLY|OPERATE))"
+              + "|ОТМЕН|ПЕРЕНЕС|ПЕРЕНОС|[Iİ]PTAL|ERTELEN|ملغ|إلغاء");
+
+  private static final Pattern LANDING =
+      Pattern.compile(
+          "\\b(?:(?:TOUCH|STOP)[- ]{0,3}(?:AND|N|&)?[- ]{0,3}GO|TGLS?\\b|T ?[/&] ?G\\b|LOW (?:APPROACH|APCH|PASS)"
+              + "|STOP[- ]?OVER|(?:FUEL|TECH|TECHNICAL) STOP|INTERMEDIATE (?:LANDING|LDG|STOP))");
+
+  /** The items of fields 18 and 19 that name persons, or places where the flight does not go. */
+  private static final Pattern OTHER_PLACES =
+      Pattern.compile(
+          "(?<![^ -])(?:DEP|DEST|ALTN|RALT|TALT|RIF|OPR|C) ?/.*?(?= [A-Z][A-Z\\d]{0,9} ?/|$)");
+
+  private static final Pattern NAMED_PLACE =
+      Pattern.compile(
+          "\\b(?:AT|VIA|OVER|OVERHEAD|OVHD|NEAR|AROUND|ABEAM|ABM|IN|DIVERT(?:ING)? TO) (?=(\\p{L}{3,30})(?!\\p{L}))");
+
+  private static final Pattern INDICATOR = Pattern.compile("\\b[A-Z]{4}\\b");
+
   /** The times of a plan, with which those of its remarks are compared. */
   record FiledTimes(@Nullable LocalDate day, Duration offBlocks, Duration total, Duration stays) {}
 
-  /** Reads a text in upper case, from which the items with a fixed form have been removed. */
-  static PlanRemarks read(String text, FiledTimes times) {
+  /**
+   * Reads a text in upper case, from which the items with a fixed form have been removed.
+   *
+   * @param aerodromes the plan's location indicators, whose first letters give their regions
+   */
+  static PlanRemarks read(String text, FiledTimes times, List<String> aerodromes) {
+    String own = OTHER_PLACES.matcher(text).replaceAll(" ");
+    Stream<String> places =
+        Stream.concat(
+            NAMED_PLACE.matcher(own).results().map(each -> each.group(1)),
+            INDICATOR
+                .matcher(own)
+                .results()
+                .map(MatchResult::group)
+                .filter(
+                    word -> aerodromes.stream().anyMatch(it -> it.regionMatches(0, word, 0, 2))));
     return new PlanRemarks(
         heightsIn(text),
         DISTANCE.matcher(text).results().mapToLong(PlanRemarks::mmOf).max().orElse(0),
         FiledRouteParser.positionsIn(text).limit(VALUES_MAX).toList(),
-        hasOtherTime(text, times));
+        places.distinct().limit(VALUES_MAX).toList(),
+        LANDING.matcher(text).find(),
+        CANCELLATION.matcher(text).find(),
+        mentionsLocalTime(text) || hasOtherTime(text, times));
+  }
+
+  static boolean mentionsLocalTime(String text) {
+    return LOCAL_TIME.matcher(text).find();
   }
 
   /** Returns whether a text that stands beside a plan mentions a height, a distance or a time. */

@@ -2,7 +2,6 @@ package hotline.formats;
 
 import hotline.text.BadInput;
 import hotline.text.Sentence;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -37,8 +36,8 @@ public record RouteFile(
     if (AirspaceFile.isZip(bytes)) {
       return Optional.empty();
     }
-    var reader = new ItemLimitedReader(new ByteArrayInputStream(bytes), bytes.length);
     try {
+      var reader = new ItemLimitedReader(bytes);
       String start;
       try {
         start = reader.peekFirstChunk();

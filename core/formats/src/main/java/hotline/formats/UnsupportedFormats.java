@@ -1,7 +1,6 @@
 package hotline.formats;
 
 import hotline.text.BadInput;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -50,6 +49,7 @@ public final class UnsupportedFormats {
       List.of(
           new Signature("\\AQGC WPL \\d", MISSION, "Mission Planner"),
           new Signature("\\Alatitude,longitude,.{0,80}curvesize", MISSION, "Litchi"),
+          new Signature(CyrillicNotams.FLIGHT_PLAN_PATTERN, "filed.cyrillic", List.of()),
           new Signature("\\AFPN/RI:", ROUTE, "Garmin"),
           new Signature("(?i)\\A[IA]\\s++\\d++ version", ROUTE, "X-Plane"),
           new Signature("(?m)^\\h*+- ?TITLE [A-Z]{3,8}\\b", "import.unsupported.adexp"),
@@ -72,8 +72,7 @@ public final class UnsupportedFormats {
     }
     String textStart;
     try {
-      textStart =
-          new ItemLimitedReader(new ByteArrayInputStream(bytes), bytes.length).peekFirstChunk();
+      textStart = new ItemLimitedReader(bytes).peekFirstChunk();
     } catch (IOException | BadInput _) {
       return; // The parsers report a file that is not a text.
     }
@@ -81,7 +80,7 @@ public final class UnsupportedFormats {
   }
 
   /** Throws {@link BadInput} if the first bytes identify a shapefile, an Excel file or a PDF. */
-  static void rejectByMagicNumber(byte[] bytes) {
+  public static void rejectByMagicNumber(byte[] bytes) {
     switch (HexFormat.of().formatHex(Arrays.copyOf(bytes, 4))) {
       case "0000270a" -> throw new BadInput("import.unsupported.shapefile");
       case "d0cf11e0" -> throw new BadInput("import.unsupported.xls");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -70,9 +69,8 @@ class SampleFilesTest {
   }
 
   @Test
-  void russianBulletinInWindows1251IsRead() throws IOException {
-    AirspaceItem item =
-        parse(load("notam-cyrillic.txt").getBytes(Charset.forName("windows-1251"))).getFirst();
+  void russianBulletinIsRead() throws IOException {
+    AirspaceItem item = parse(load("notam-cyrillic.txt").getBytes(UTF_8)).getFirst();
     assertThat(item.properties)
         .containsEntry("number", "К0101/31")
         .containsEntry("C)", "2031-09-17T15:00Z");

@@ -129,7 +129,7 @@ public record Languages(List<Language> all, List<Sentence> problems) {
     }
     return Language.parse(
         languageCodeOf(file),
-        TextDecoder.strict(languageCodeOf(file)).decodeAll(Files.readAllBytes(file)));
+        TextDecoder.decodeStrictly(Files.readAllBytes(file), languageCodeOf(file)));
   }
 
   /** Returns the language with the given code, or English if there is none. */

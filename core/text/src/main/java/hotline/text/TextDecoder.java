@@ -1,143 +1,158 @@
 package hotline.text;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.StandardCharsets;
-import org.jspecify.annotations.Nullable;
+import java.nio.charset.CodingErrorAction;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
 
 /**
- * Decodes a text file, whole or incrementally. It detects UTF-8, UTF-16 and UTF-32, removes byte
- * order marks, and converts all line endings to LF. Invalid input causes a {@link BadInput} that
- * names the file, line, column and cause.
+ * Turns the bytes of a file into text, without guessing. The file is in the encoding that its byte
+ * order mark gives, or else in the one that the caller names. All line endings become LF. Invalid
+ * input causes a {@link BadInput} that names the file, line and column.
  *
  * <p>This class is not thread-safe.
  */
-public final class TextDecoder {
-  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
-  private static final int CHARSET_DETECTION_BYTES = 4;
-  private static final char BYTE_ORDER_MARK = 0xfeff;
-  private static final char REPLACEMENT_CHARACTER = 0xfffd;
+public final class TextDecoder extends Reader {
+  private static final char BYTE_ORDER_MARK = '\uFEFF';
+  private static final char REPLACEMENT = '\uFFFD';
 
+  /** A noncharacter that stands for invalid bytes, so that their line and column are known. */
+  private static final char INVALID = '\uFFFF';
+
+  private enum Strictness {
+    /** Also refuses zero bytes, and the traces of an earlier wrong decoding. */
+    INTACT,
+    DECODABLE,
+    ANYTHING
+  }
+
+  private final Reader source;
   private final String fileName;
-  private final boolean lenient;
-  private @Nullable CharsetDecoder decoder;
-  private ByteBuffer undecodedBytes = ByteBuffer.allocate(0);
-  private long lineNumber = 1;
-  private long columnNumber = 1;
-  private boolean afterCarriageReturn;
-  private boolean usedWindows1252Fallback;
+  private final Strictness strictness;
+  private final boolean isUtf8;
+  private long line = 1;
+  private long column = 1;
+  private boolean isAfterCarriageReturn;
 
-  private TextDecoder(String fileName, boolean lenient) {
+  private TextDecoder(InputStream in, Charset named, String fileName, Strictness strictness)
+      throws IOException {
+    BOMInputStream bytes =
+        BOMInputStream.builder()
+            .setInputStream(in)
+            .setByteOrderMarks(
+                ByteOrderMark.UTF_8,
+                ByteOrderMark.UTF_16LE,
+                ByteOrderMark.UTF_16BE,
+                ByteOrderMark.UTF_32LE,
+                ByteOrderMark.UTF_32BE)
+            .get();
+    Charset charset = bytes.hasBOM() ? Charset.forName(bytes.getBOMCharsetName()) : named;
+    source =
+        new InputStreamReader(
+            bytes,
+            charset
+                .newDecoder()
+                .onMalformedInput(CodingErrorAction.REPLACE)
+                .onUnmappableCharacter(CodingErrorAction.REPLACE)
+                .replaceWith(String.valueOf(INVALID)));
+    isUtf8 = charset.equals(UTF_8);
     this.fileName = fileName;
-    this.lenient = lenient;
+    this.strictness = strictness;
   }
 
-  /** Creates a decoder that rejects "ANSI" files, whose bytes do not identify their code page. */
-  public static TextDecoder strict(String fileName) {
-    return new TextDecoder(fileName, false);
+  /** Decodes a file whose text must be exact, such as settings, terms or a password. */
+  public static String decodeStrictly(byte[] bytes, String fileName) {
+    return decodeAll(bytes, UTF_8, fileName, Strictness.INTACT);
+  }
+
+  /** Decodes an imported file, which may have a damaged character in a part that is not read. */
+  public static String decode(byte[] bytes, String fileName) {
+    return decodeAll(bytes, UTF_8, fileName, Strictness.DECODABLE);
+  }
+
+  /** Decodes a file of which only the ASCII characters matter. Invalid bytes become U+FFFD. */
+  public static String decodeReplacing(byte[] bytes, Charset charset) {
+    return decodeAll(bytes, charset, "", Strictness.ANYTHING);
+  }
+
+  private static String decodeAll(
+      byte[] bytes, Charset charset, String fileName, Strictness strictness) {
+    try {
+      return new TextDecoder(new ByteArrayInputStream(bytes), charset, fileName, strictness)
+          .readAllAsString();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read from memory", e);
+    }
+  }
+
+  /** Opens an imported file. Reading throws {@link BadInput} at the first invalid byte. */
+  public static Reader open(InputStream in, Charset charset) throws IOException {
+    return new TextDecoder(in, charset, charset.name(), Strictness.DECODABLE);
+  }
+
+  /** Opens a stream in the way in which {@link #decodeReplacing} decodes a file in UTF-8. */
+  public static Reader openReplacing(InputStream in) throws IOException {
+    return new TextDecoder(in, UTF_8, "", Strictness.ANYTHING);
+  }
+
+  /** Returns whether a file is valid in the encoding of its byte order mark, or else in UTF-8. */
+  public static boolean isUnicode(byte[] bytes) {
+    try (Reader text = open(new ByteArrayInputStream(bytes), UTF_8)) {
+      text.transferTo(Writer.nullWriter());
+      return true;
+    } catch (IOException | BadInput _) {
+      return false;
+    }
+  }
+
+  @Override
+  public int read(char[] buffer, int offset, int length) throws IOException {
+    int count;
+    do {
+      count = source.read(buffer, offset, length);
+      count = count > 0 ? normalise(buffer, offset, count) : count;
+    } while (count == 0 && length > 0);
+    return count;
   }
 
   /**
-   * Creates a decoder that reads invalid UTF-8 as Windows-1252. This is a guess, so it must not be
-   * used for text that will be signed.
+   * Converts the line endings in place, and returns the number of characters that remain. It also
+   * removes a byte order mark at the start of a line, which results from concatenating files.
    */
-  public static TextDecoder lenient(String fileName) {
-    return new TextDecoder(fileName, true);
-  }
-
-  /** Decodes a complete file. */
-  public String decodeAll(byte[] bytes) {
-    return decode(ByteBuffer.wrap(bytes), true);
-  }
-
-  /**
-   * Decodes the next chunk. A character that is split between chunks is returned by the next call.
-   */
-  public String decodeNext(byte[] bytes, int offset, int length) {
-    undecodedBytes =
-        ByteBuffer.allocate(undecodedBytes.remaining() + length)
-            .put(undecodedBytes)
-            .put(bytes, offset, length)
-            .flip();
-    return decoder == null && undecodedBytes.remaining() < CHARSET_DETECTION_BYTES
-        ? ""
-        : decode(undecodedBytes, false);
-  }
-
-  /** Decodes the bytes that remain after the last chunk. */
-  public String finish() {
-    return decode(undecodedBytes, true);
-  }
-
-  /** Returns whether any byte was read as Windows-1252. */
-  public boolean hasGuessedEncoding() {
-    return usedWindows1252Fallback;
-  }
-
-  private String decode(ByteBuffer bytes, boolean isLastChunk) {
-    if (decoder == null) {
-      decoder = detectCharset(bytes).newDecoder();
-    }
-    boolean utf8 = decoder.charset().equals(StandardCharsets.UTF_8);
-    CharBuffer chars = CharBuffer.allocate(bytes.remaining());
-    CoderResult result = decoder.decode(bytes, chars, isLastChunk);
-    while (result.isError() && lenient && utf8) {
-      usedWindows1252Fallback = true;
-      chars.put(new String(new byte[] {bytes.get()}, WINDOWS_1252));
-      result = decoder.decode(bytes, chars, isLastChunk);
-    }
-    String text = normaliseLineEndings(chars.array(), chars.position());
-    if (result.isError()) {
-      throw new BadInput(
-          utf8 ? "input.encoding" : "input.not-text", fileName, lineNumber, columnNumber);
-    }
-    return text;
-  }
-
-  /**
-   * Normalizes line endings and tracks the line and column. It also removes a byte order mark at
-   * the start of a line, which results from concatenating files.
-   */
-  private String normaliseLineEndings(char[] chars, int count) {
-    int length = 0;
-    for (int i = 0; i < count; i++) {
+  private int normalise(char[] chars, int offset, int count) {
+    int end = offset;
+    for (int i = offset; i < offset + count; i++) {
       char c = chars[i];
-      if (!lenient && (c == 0 || c == REPLACEMENT_CHARACTER)) {
-        throw new BadInput("input.not-text", fileName, lineNumber, columnNumber);
+      if (c == INVALID && strictness != Strictness.ANYTHING) {
+        throw new BadInput(isUtf8 ? "input.encoding" : "input.not-text", fileName, line, column);
       }
-      if (c == '\r' || (c == '\n' && !afterCarriageReturn)) {
-        chars[length++] = '\n';
-        lineNumber++;
-        columnNumber = 1;
-      } else if (c != '\n' && (c != BYTE_ORDER_MARK || columnNumber > 1)) {
-        chars[length++] = c;
-        columnNumber++;
+      if ((c == 0 || c == REPLACEMENT) && strictness == Strictness.INTACT) {
+        throw new BadInput("input.not-text", fileName, line, column);
       }
-      afterCarriageReturn = c == '\r';
+      if (c == '\r' || (c == '\n' && !isAfterCarriageReturn)) {
+        chars[end++] = '\n';
+        line++;
+        column = 1;
+      } else if (c != '\n' && (c != BYTE_ORDER_MARK || column > 1)) {
+        chars[end++] = c == INVALID ? REPLACEMENT : c;
+        column++;
+      }
+      isAfterCarriageReturn = c == '\r';
     }
-    return new String(chars, 0, length);
+    return end - offset;
   }
 
-  /**
-   * Detects the encoding from the byte order mark, or from the zero bytes of ASCII letters in
-   * UTF-16.
-   */
-  private static Charset detectCharset(ByteBuffer bytes) {
-    int head = 0;
-    for (int i = 0; i < CHARSET_DETECTION_BYTES; i++) {
-      head = (head << 8) | (i < bytes.limit() ? bytes.get(i) & 0xff : ' ');
-    }
-    if (head == 0xfffe0000 || head == 0x0000feff) {
-      return StandardCharsets.UTF_32;
-    }
-    if (head >>> 16 == 0xfffe || (head != 0 && (head & 0x00ff00ff) == 0)) {
-      return StandardCharsets.UTF_16LE;
-    }
-    return head >>> 16 == 0xfeff || (head != 0 && (head & 0xff00ff00) == 0)
-        ? StandardCharsets.UTF_16BE
-        : StandardCharsets.UTF_8;
+  @Override
+  public void close() throws IOException {
+    source.close();
   }
 }

@@ -52,7 +52,7 @@ class LibreOfficeTest {
     RandomPlan.Score score = new RandomPlan.Score(0, 0);
     for (int i = 0; i < seeds.length; i++) {
       byte[] workbook = Files.readAllBytes(saved.resolve(seeds[i] + ".xlsx"));
-      score = score.plus(plans.get(i).check(workbook, "", "seed " + seeds[i]));
+      score = score.plus(plans.get(i).check(workbook, "seed " + seeds[i]));
     }
     assertThat(100 * score.right()).as("%s", score).isGreaterThanOrEqualTo(95 * score.total());
   }

@@ -2,8 +2,8 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedTime;
-import hotline.spreadsheet.layout.Words;
 import hotline.text.BadInput;
+import hotline.text.Words;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.Month;

@@ -43,7 +43,6 @@ final class DecisionPages {
   /** What a review says about the whole file. */
   record FileFacts(
       String format,
-      boolean isWindows1252,
       List<String> headings,
       List<ImportSetting> settings,
       List<ImportQuestion> questions,
@@ -176,7 +175,7 @@ final class DecisionPages {
     return new ImportReview(
         query.file(),
         file.format(),
-        file.isWindows1252(),
+        /* ansi= */ false,
         decisions.size(),
         0,
         file.headings(),

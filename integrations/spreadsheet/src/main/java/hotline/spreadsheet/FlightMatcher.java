@@ -89,28 +89,52 @@ final class FlightMatcher {
     pairRows(rows, row -> "label " + row.date + row.label, row -> flight -> isSameLeg(row, flight));
     List<RowDecision> decisions = new ArrayList<>();
     Set<LocalDate> dates = new HashSet<>();
-    Set<String> refsOfInvalidRows = new HashSet<>();
+
     for (RowReader row : rows) {
       decisions.add(decide(row, flightByRow.get(row.row.number())));
       if (row.date != null) {
         dates.add(row.date);
       }
-      if (!row.faults.isEmpty()) {
-        refsOfInvalidRows.add(row.ref);
-      }
     }
+    Set<String> ofInvalidRows = findFlightsOfInvalidRows(rows);
     for (DeclaredFlight each : flights) {
       if (each.imported() != null
           && SortieIdentity.of(each.imported()).isEmpty()
           && each.notice() != null
           && each.notice().end().isAfter(now)
           && dates.contains(each.date())
-          && !refsOfInvalidRows.contains(each.imported().ref())
+          && !ofInvalidRows.contains(each.entity())
           && !pairedEntities.contains(each.entity())) {
         decisions.add(new RowDecision(each));
       }
     }
     return decisions;
+  }
+
+  /**
+   * Returns the flights that are not missing, because a row with an error still describes them. It
+   * has their ref or, if it has none, their call sign. Each such row accounts for only one flight.
+   */
+  private Set<String> findFlightsOfInvalidRows(List<RowReader> rows) {
+    Set<String> entities = new HashSet<>();
+    for (RowReader row : rows) {
+      if (row.faults.isEmpty()
+          || flightByRow.containsKey(row.row.number())
+          || (row.ref + row.label).isEmpty()) {
+        continue;
+      }
+      flights.stream()
+          .filter(each -> !each.hasEnded() && (row.date == null || row.date.equals(each.date())))
+          .filter(
+              each -> !pairedEntities.contains(each.entity()) && !entities.contains(each.entity()))
+          .filter(each ->
+              row.ref.isEmpty() ? row.label.equals(each.label()) : row.ref.equals(each.ref()))
+          .max(
+              Comparator.comparing(each ->
+                  each.imported() != null && each.imported().start().equals(row.cells.start)))
+          .ifPresent(each -> entities.add(each.entity()));
+    }
+    return entities;
   }
 
   /**

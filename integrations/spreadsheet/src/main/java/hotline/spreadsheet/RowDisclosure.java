@@ -2,10 +2,10 @@ package hotline.spreadsheet;
 
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.SheetTable;
-import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
+import hotline.text.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

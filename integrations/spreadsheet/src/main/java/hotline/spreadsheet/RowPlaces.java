@@ -7,14 +7,12 @@ import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedRoute;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.ColumnMap;
-import hotline.spreadsheet.layout.Words;
+import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -40,11 +38,6 @@ final class RowPlaces {
           Pattern.compile("->|[>–—]"),
           Pattern.compile("(?<=\\d ?[EW]) ?[-, ] ?(?=\\d)"),
           Pattern.compile("(?<=\\b[A-Z]{4,5})[-, /]+(?=[A-Z]{4,5}\\b)"));
-
-  private static final Pattern HEMISPHERE_IN_HEADING_PATTERN =
-      Pattern.compile("(?<![\\p{L}/])([sw])(?![\\p{L}/])");
-
-  private static final Pattern MINUTES_IN_HEADING_PATTERN = Pattern.compile("min|мин|mm|dms|'");
 
   /** A name and the coordinates beside it agree if they are at most this far apart. */
   private static final long NAME_TOLERANCE_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
@@ -153,13 +146,17 @@ final class RowPlaces {
       cells.faults.add(cells.at(point, Sentence.of("spreadsheet.two-places")));
       return List.of();
     }
-    boolean needsLetters = hasParts(latitude) || hasParts(longitude);
-    Optional<String> north = cells.attempt(latitude, () -> angle(latitude, "NS", needsLetters));
-    Optional<String> east = cells.attempt(longitude, () -> angle(longitude, "EW", needsLetters));
-    if (north.isEmpty() || east.isEmpty()) {
+    boolean isComplete =
+        Stream.of(latitude, longitude)
+            .allMatch(field -> cells.attempt(field, () -> cells.required(field)).isPresent());
+    Optional<String> joined =
+        isComplete
+            ? cells.attempt(latitude, () -> cells.columns.coordinatesOf(point).textOf(this::textAt))
+            : Optional.empty();
+    if (joined.isEmpty()) {
       return List.of();
     }
-    String position = north.get() + ", " + east.get();
+    String position = joined.get();
     if (cells.has(point)) {
       var _ = cells.attempt(point, () -> requireNameFits(cells.text(point), position));
     }
@@ -181,53 +178,10 @@ final class RowPlaces {
     return name;
   }
 
-  private boolean hasParts(String field) {
-    return Stream.of("-minutes", "-seconds", "-hemisphere")
-            .anyMatch(p -> cells.columns.has(field + p))
-        || !hemisphereInHeading(field).isEmpty();
-  }
-
-  /** Returns S or W for a heading such as "Lat (S)", and otherwise the empty string. */
-  private String hemisphereInHeading(String field) {
-    Matcher letter = HEMISPHERE_IN_HEADING_PATTERN.matcher(Words.fold(cells.heading(field)));
-    boolean isNotation = Words.split(cells.heading(field)).contains("m");
-    return letter.find() && !isNotation ? letter.group(1).toUpperCase(Locale.ROOT) : "";
-  }
-
-  /** Joins the degrees, minutes, seconds and hemisphere of a coordinate. */
-  private String angle(String field, String letters, boolean needsLetter) {
-    String degrees = cells.required(field).replace(',', '.');
-    // Under a heading such as "Lat (deg.min)", 59.30 does not mean 59.3 degrees.
-    if (!cells.columns.has(field + "-minutes")
-        && degrees.matches("[-+]?\\d{1,3}\\.\\d+")
-        && MINUTES_IN_HEADING_PATTERN.matcher(Words.fold(cells.heading(field))).find()) {
-      throw new BadInput("input.position");
-    }
-    if (!needsLetter || (!hasParts(field) && !degrees.matches("[-+]?[\\d.]+"))) {
-      return degrees;
-    }
-    boolean isNegative = degrees.startsWith("-");
-    String letter = hemisphereInHeading(field);
-    if (cells.columns.has(field + "-hemisphere")) {
-      String written = Words.fold(cells.required(field + "-hemisphere"));
-      letter =
-          written.matches("[nсkeвd]|north|east") ? letters.substring(0, 1) : letters.substring(1);
-      if (!written.matches(letters.equals("NS") ? "[nsсюkg]|north|south" : "[ewвзdb]|east|west")) {
-        throw new BadInput("input.position");
-      }
-    }
-    if (isNegative && letter.equals(letters.substring(0, 1))) {
-      throw new BadInput("spreadsheet.hemisphere");
-    }
-    StringBuilder angle = new StringBuilder(degrees.replaceFirst("^[-+]", ""));
-    for (String part : List.of(field + "-minutes", field + "-seconds")) {
-      if (cells.columns.has(part)) {
-        // Without minutes, the seconds would be read in their place.
-        String _ = cells.required(field + "-minutes");
-        angle.append(' ').append(cells.required(part).replace(',', '.'));
-      }
-    }
-    return angle + " " + (letter.isEmpty() ? letters.charAt(isNegative ? 1 : 0) : letter);
+  private String textAt(int column) {
+    String field = cells.columns.field(column);
+    Grid.Cell cell = cells.row.cells().get(column);
+    return !field.isEmpty() ? cells.text(field) : cell == null ? "" : cell.text();
   }
 
   private Optional<Position> find(String text) {

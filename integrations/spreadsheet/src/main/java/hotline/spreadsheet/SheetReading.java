@@ -25,14 +25,10 @@ public final class SheetReading {
 
   private final Answers answers;
 
-  public SheetReading(Spreadsheet uploaded, Mapping mapping, Environment line) {
+  public SheetReading(Spreadsheet file, Mapping mapping, Environment line) {
     settings = mapping.values();
     answers = new Answers(mapping);
-    file = uploaded.decodedWith(settings);
-    if (file.possibleCodePages.size() > 1) {
-      var _ =
-          answers.ask("encoding", Sentence.of("spreadsheet.ask.encoding"), file.possibleCodePages);
-    }
+    this.file = file;
     String sheet = chooseSheet();
     tables =
         file.tables.stream()
@@ -109,30 +105,19 @@ public final class SheetReading {
       notes.add(Sentence.of("spreadsheet.unmapped", unread));
     }
     answers.markUsed(SpreadsheetViews.IGNORE_SETTING);
-    if (!file.codePage.isEmpty()) {
-      answers.markUsed("encoding");
-    }
     if (!answers.usedSavedAnswers().isEmpty()) {
       notes.add(Sentence.of("spreadsheet.saved-answers", answers.usedSavedAnswers()));
     }
     if (settings.containsKey("zone")) {
       notes.add(Sentence.of("spreadsheet.zone", settings.get("zone")));
     }
-    if (!file.codePage.isEmpty() && !isWindows1252()) {
-      notes.add(Sentence.of("spreadsheet.code-page", file.codePage));
-    }
     if (!sheet.isEmpty()) {
       notes.add(Sentence.of("spreadsheet.styles", sheet));
     }
   }
 
-  /** Returns the unread columns, or none while the encoding of their headings is in question. */
   List<SpreadsheetViews.UnreadColumn> unreadColumns() {
-    return file.possibleCodePages.size() > 1 ? List.of() : SheetPicture.unreadColumns(tables);
-  }
-
-  boolean isWindows1252() {
-    return file.codePage.equals("windows-1252");
+    return SheetPicture.unreadColumns(tables);
   }
 
   private static void warnIfDistant(RowReader row, Environment line) {

@@ -80,12 +80,6 @@ public final class SortieReview {
 
   private DecisionPages.FileFacts describeFile() {
     return new DecisionPages.FileFacts(
-        file.format(),
-        false,
-        List.of(),
-        file.settings(),
-        file.questions(),
-        file.notes(),
-        List.of());
+        file.format(), List.of(), file.settings(), file.questions(), file.notes(), List.of());
   }
 }

@@ -130,7 +130,6 @@ public final class SpreadsheetReview {
             .toList();
     return new DecisionPages.FileFacts(
         sheet.file.format,
-        sheet.isWindows1252(),
         sheet.headings(),
         settings,
         sheet.questions(),

@@ -1,7 +1,7 @@
 package hotline.spreadsheet;
 
-import hotline.spreadsheet.layout.Words;
 import hotline.text.BadInput;
+import hotline.text.Words;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;

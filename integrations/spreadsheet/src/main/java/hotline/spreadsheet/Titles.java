@@ -2,9 +2,9 @@ package hotline.spreadsheet;
 
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.Term;
-import hotline.spreadsheet.layout.Words;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.DisclosureWords;
+import hotline.text.Words;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -74,7 +74,7 @@ class CsvVariationsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "windows-1252, false"})
+  @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-8, false"})
   void allEncodingsYieldTheSameFlights(String charset, boolean hasByteOrderMark) {
     byte[] file = ((hasByteOrderMark ? "\uFEFF" : "") + VALID).getBytes(Charset.forName(charset));
     assertThat(Reviews.flights(file, Map.of())).isEqualTo(FLIGHTS);

@@ -7,7 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -23,8 +23,6 @@ import org.dhatim.fastexcel.Worksheet;
 /** Writes a {@link RandomPlan} in a random layout and language, as a workbook or as a CSV file. */
 final class RandomLayout {
   private static final List<String> LANGUAGES = List.of("en", "ru", "tr", "ar");
-  private static final List<String> CODE_PAGES =
-      List.of("windows-1252", "windows-1251", "windows-1254", "windows-1256");
 
   /** A cell. If it has a number format, its text is a number. */
   private record Cell(String text, String format) {}
@@ -37,8 +35,6 @@ final class RandomLayout {
    */
   private record Column(
       String group, String heading, boolean merges, Function<Flight, Cell> value) {}
-
-  final String codePage;
 
   private final Chance random;
   private final RandomPlan plan;
@@ -56,7 +52,7 @@ final class RandomLayout {
     this.plan = plan;
     this.isWorkbook = isWorkbook;
     language = (int) random.between(0, 3);
-    codePage = random.oneIn(2) ? "UTF-8" : CODE_PAGES.get(language);
+
     String datePlace = random.pick(List.of("column", "column", "title", "nowhere"));
     String zonePlace = random.pick(List.of("heading", "title", "cell", "column", "nowhere"));
     String unitPlace =
@@ -313,7 +309,7 @@ final class RandomLayout {
   }
 
   byte[] write() {
-    return isWorkbook ? writeWorkbook() : toString().getBytes(Charset.forName(codePage));
+    return isWorkbook ? writeWorkbook() : toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private byte[] writeWorkbook() {

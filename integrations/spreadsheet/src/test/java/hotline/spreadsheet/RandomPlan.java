@@ -100,7 +100,7 @@ final class RandomPlan {
    * Reviews a file and answers its questions truthfully. Asserts after each round that every
    * preselected row is exactly right.
    */
-  Score check(byte[] file, String codePage, String description) {
+  Score check(byte[] file, String description) {
     Map<String, String> values = new HashMap<>(savedAnswers);
     Set<String> saved = new HashSet<>(savedAnswers.keySet());
     int right = 0;
@@ -114,7 +114,7 @@ final class RandomPlan {
         break;
       }
       for (ImportQuestion question : review.questions()) {
-        values.put(question.setting(), answer(question, codePage));
+        values.put(question.setting(), answer(question));
         saved.remove(question.setting());
       }
     }
@@ -126,7 +126,7 @@ final class RandomPlan {
     return new Score(right, (int) total);
   }
 
-  private String answer(ImportQuestion question, String codePage) {
+  private String answer(ImportQuestion question) {
     return switch (question.setting()) {
       case "zone" -> zone.getId();
       case "date-default" -> day.toString();
@@ -134,7 +134,6 @@ final class RandomPlan {
       case "height-unit" -> groups.getFirst().unit();
       case "height-reference" -> "AMSL";
       case "radius-unit" -> "NM";
-      case "encoding" -> codePage;
       // Whatever a sheet states is true, and the most specific source is listed first.
       default -> question.choices().getFirst();
     };

@@ -19,8 +19,7 @@ class RandomPlanTest {
       Chance random = Chance.of(seed);
       RandomPlan plan = new RandomPlan(random);
       RandomLayout layout = new RandomLayout(random, plan, isWorkbook);
-      RandomPlan.Score one =
-          plan.check(layout.write(), layout.codePage, "seed " + seed + "\n" + layout);
+      RandomPlan.Score one = plan.check(layout.write(), "seed " + seed + "\n" + layout);
       score = score.plus(one);
       if (one.right() < one.total()) {
         misses.append(' ').append(seed);

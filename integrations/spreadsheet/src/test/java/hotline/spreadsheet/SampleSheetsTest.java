@@ -31,7 +31,7 @@ class SampleSheetsTest {
           asian-date-format.xlsx | '' | CIRCLE
           date-in-title.csv | '' | CIRCLE
           turkish-capitals.csv | '' | CIRCLE
-          windows-1251.csv | '' | 17T06:30 17T07:20 59,16 9,5 km GND/FL095
+          russian-headings.csv | '' | 17T06:30 17T07:20 59,16 9,5 km GND/FL095
           merged-optional-cell.xlsx | '' | 17T06:30 17T07:20 58,16>58.5,16 10 NM FL060/FL095 + 17T08:30 17T09:20 59,16>59.5,16 10 NM FL060/FL095
           merged-action.xlsx | '' | no flight + no flight
           merged-zone.xlsx | '' | ? zone-source

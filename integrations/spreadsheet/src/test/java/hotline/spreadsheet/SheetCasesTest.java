@@ -5,13 +5,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -58,26 +56,5 @@ class SheetCasesTest {
               text.lines().findFirst().orElseThrow(), parts[0], Reviews.remarks(file, parts[0]))
           .isEqualTo(parts[1].strip());
     }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "windows-1251, Позывной, Борт 1, false",
-    "windows-1251, Call sign, Борт 1, false",
-    "windows-1254, Çağrı adı, ŞAHİN1, false",
-    "windows-1254, Call sign, ŞAHİN1, true",
-    "windows-1256, رمز النداء, صقر 1, false",
-    "windows-1252, Call sign, MÉD21, false"
-  })
-  void codePageIsAskedForOnlyIfTheTextDoesNotRevealIt(
-      String codePage, String heading, String label, boolean isAsked) {
-    byte[] file =
-        "%s,Date,Start (UTC),End (UTC),Where,Radius (NM),Floor,Ceiling\n%s,2027-03-04,06:30,07:20,59N 16E,5,GND,FL095"
-            .formatted(heading, label)
-            .getBytes(Charset.forName(codePage));
-    assertThat(Reviews.summarise(file, "").equals("? encoding")).isEqualTo(isAsked);
-    assertThat(Reviews.flights(file, isAsked ? Map.of("encoding", codePage) : Map.of()))
-        .extracting(FlightRow::label)
-        .containsExactly(label);
   }
 }

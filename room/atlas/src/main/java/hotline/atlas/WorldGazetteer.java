@@ -47,6 +47,11 @@ public final class WorldGazetteer implements PlaceDirectory {
     return rowsAt(position).anyMatch(row -> PlaceTable.WORLD.labelZoom(row) <= LARGE_CITY_ZOOM_MAX);
   }
 
+  @Override
+  public boolean hasLargeCityAt(Position position) {
+    return isLargeCity(position);
+  }
+
   /**
    * {@inheritDoc}
    *

@@ -2,6 +2,7 @@ package hotline.atlas;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
@@ -10,9 +11,12 @@ import hotline.airspace.typed.PlaceDirectory;
 import hotline.airspace.typed.TypedRoute;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class WorldGazetteerTest {
   private static final PlaceDirectory WORLD = WorldGazetteer.INSTANCE;
@@ -97,16 +101,80 @@ class WorldGazetteerTest {
     }
   }
 
+  /** Returns a reader for a line around Zurich, or for one without an area. */
+  private static InputReader lineWith(boolean hasArea, String own, double lat, double lng) {
+    Position zurich = Position.ofDegrees(47.46, 8.55);
+    Position baden = Position.ofDegrees(46.6, 9.9);
+    Predicate<Position> isInArea =
+        at -> Math.min(at.distanceMm(zurich), at.distanceMm(baden)) <= 92_600_000;
+    List<Map.Entry<String, Position>> agreed =
+        List.of(
+            Map.entry("Zurich", zurich),
+            Map.entry("Baden", baden),
+            Map.entry("Paris", baden),
+            Map.entry("LSZH", baden));
+    return new InputReader(0, hasArea ? agreed : List.of(), 0)
+        .withGazetteer(WORLD, hasArea ? isInArea : WorldGazetteer::isLargeCity)
+        .withOwnPoints(
+            name -> name.equals(own) ? List.of(Position.ofDegrees(lat, lng)) : List.of(),
+            hasArea ? isInArea : null);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # The text, whether the line has an area, an own point of that name, and the latitude meant
+          WIL        | false | 47.18 | 7.91  |
+          WIL        | true  | 47.18 | 7.91  |
+          WIL        | false | -33.5 | 151.2 |
+          WIL        | true  | -33.5 | 151.2 | 47.46
+          WIL        | true  | 47.48 | 9.05  | 47.48
+          WINTERTHUR | true  | 48.6  | 8.7   |
+          FRI        | false | 46.78 | 7.22  | 46.78
+          FRI        | true  | 46.78 | 7.22  | 46.78
+          BERLIN     | true  | 47.3  | 8.3   | 47.3
+          """)
+  void ownPointAndItsNamesakesAreAskedAboutUnlessOnlyOneCanBeMeant(
+      String name, boolean hasArea, double lat, double lng, @Nullable Double meant) {
+    InputReader input = lineWith(hasArea, name, lat, lng);
+
+    if (meant == null) {
+      assertThatThrownBy(() -> input.position(name))
+          .hasMessageContainingAll("our own point", ", CH");
+    } else {
+      assertThat(input.position(name).latNanodegrees() / 1e9).isCloseTo(meant, within(0.01));
+    }
+  }
+
   @Test
-  void agreedNamedPointsTakePrecedenceOverTownsAndAirports() {
-    Position agreed = Position.ofDegrees(45, 2);
-    InputReader input =
-        new InputReader(0, List.of(Map.entry("Paris", agreed), Map.entry("LSZH", agreed)), 0)
-            .withGazetteer(WORLD);
-    assertThat(List.of(input.position("paris"), input.position("lszh"))).containsOnly(agreed);
-    assertThat(TypedRoute.read(List.of("Paris to Geneva, CH"), input).points())
-        .containsExactly(agreed, INPUT.position("Geneva, CH"));
+  void pointOfTheTermsHidesNoTownOrAirportInTheArea() {
+    InputReader input = lineWith(true, "", 0, 0);
+
+    for (String name : List.of("Baden", "LSZH")) {
+      assertThatThrownBy(() -> input.position(name))
+          .hasMessageContainingAll("point of the terms", ", CH");
+    }
+    assertThatThrownBy(() -> TypedRoute.findIdentifier("LSZH", input))
+        .hasMessageContaining("2 places");
+    assertThat(TypedRoute.findIdentifier("BADEN", input).map(input::position))
+        .as("a flight plan never means a town")
+        .contains(Position.ofDegrees(46.6, 9.9));
+    assertThat(input.position("paris")).isEqualTo(Position.ofDegrees(46.6, 9.9));
+    assertThat(input.position("Zurich")).isEqualTo(Position.ofDegrees(47.46, 8.55));
     assertThatThrownBy(() -> input.position("Xqzzy")).hasMessageContaining("No named point, town");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void adjacentPointDoesNotChooseASmallDistantTown(boolean hasArea) {
+    InputReader input = lineWith(hasArea, "", 0, 0);
+
+    assertThatThrownBy(() -> TypedRoute.read(List.of("Zurich to Hof"), input))
+        .hasMessageContaining("“Hof, DE”");
+    assertThat(TypedRoute.read(List.of("Zurich to Geneva"), input).points())
+        .endsWith(INPUT.position("Geneva, CH"));
   }
 
   @Test

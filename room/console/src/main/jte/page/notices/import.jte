@@ -15,7 +15,17 @@
       @template.imports.review(page, form, table)
     @endif
     <div class="stack" id="import-settings">
-      @if(table.isSpreadsheet())
+      @if(!table.encoding().isEmpty())
+        !{var encoding = form.withId("encoding").withFields("map-encoding");}
+        @template.part.form(encoding, css = "row", body = @`
+          @template.imports.place(page, encoding, table.review())
+          @template.part.hidden(encoding, "map-encoding", "")
+          @template.part.button(encoding, "do", "map", page.text("import.other-encoding"))
+        `)
+      @endif
+      @if(table.asksForEncoding())
+        <%-- Nothing of the file has been read yet. --%>
+      @elseif(table.isSpreadsheet())
         @template.imports.cells(page, table.cells(), open = !table.fileQuestions().isEmpty() || !table.unreadColumns().isEmpty())
         @template.imports.columns(page, form.withId("mapping"), table.review())
       @elseif(table.listsFlights())

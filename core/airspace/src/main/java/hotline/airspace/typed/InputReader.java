@@ -56,8 +56,8 @@ public record InputReader(
   }
 
   /**
-   * Returns a reader that also accepts the towns and airports of the gazetteer. Coordinates and
-   * named points take precedence, and a name that several places share is refused.
+   * Returns a reader that also accepts the towns and airports of the gazetteer. Coordinates take
+   * precedence, and a name that several places or points share is refused.
    */
   public InputReader withGazetteer(PlaceDirectory gazetteer) {
     return withGazetteer(gazetteer, _ -> true);

@@ -30,6 +30,15 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   /** Two sources that give a name within this distance of each other mean the same place. */
   private static final long SAME_PLACE_MM = TypedDistance.NAUTICAL_MILE_MM;
 
+  /** An own point this close to the centre of a town of its name lies in that town. */
+  private static final long SAME_TOWN_MM = 3 * TypedDistance.NAUTICAL_MILE_MM;
+
+  /** The parties may give the name of a town to a point as far from it as its airport. */
+  private static final long SAME_AS_AGREED_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
+
+  /** Namesakes this close to each other can both be meant, wherever the line's area ends. */
+  private static final long RIVAL_RANGE_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
+
   /** See {@link InputReader#withOwnPoints}. */
   record Party(Function<String, List<Position>> points, @Nullable Predicate<Position> isInArea) {}
 
@@ -92,40 +101,71 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
     return party == null ? List.of() : party.points().apply(name);
   }
 
+  boolean isLocal(Position position) {
+    return isLocal.test(position);
+  }
+
   /**
-   * Looks up a name in all sources.
+   * Looks up a name in all sources. No source hides another.
    *
-   * @param agreed the position that the terms give it, which hides the gazetteer
+   * @param agreed the position that the terms give it
    * @throws BadInput if the name is ambiguous or distant
    */
   Optional<Position> find(String name, Optional<Position> agreed) {
-    if (ownPointsNamed(name).isEmpty()) {
-      return agreed.or(() -> findInGazetteer(name));
+    List<Position> listed = Stream.concat(agreed.stream(), ownPointsNamed(name).stream()).toList();
+    if (listed.isEmpty()) {
+      return findInGazetteer(name);
     }
-    return Optional.of(
-        chooseWithOwnPoints(
-            name,
-            agreed,
-            gazetteer.find(name).stream().filter(it -> isLocal.test(it.position())).toList()));
+    // A distant town yields only to a point that is known to lie where the party flies.
+    List<Landmark> rivals =
+        gazetteer.find(name).stream()
+            .filter(place ->
+                isLocal(place.position())
+                    || distanceToNearestMm(place.position(), listed) <= RIVAL_RANGE_MM
+                    || (place.code().isEmpty() && listed.stream().noneMatch(this::isWhereFlown)))
+            .toList();
+    return Optional.of(choose(name, agreed, rivals));
   }
 
-  /** Looks up a name that the party's list has, or throws {@link BadInput} if it is ambiguous. */
-  Position chooseWithOwnPoints(String name, Optional<Position> agreed, List<Landmark> namesakes) {
+  private boolean isWhereFlown(Position position) {
+    return (party != null && party.isInArea() != null)
+        ? isInArea(position)
+        : centres().stream().anyMatch(each -> each.distanceMm(position) <= RIVAL_RANGE_MM);
+  }
+
+  /**
+   * Chooses among the meanings of a name that the terms or the party's list have. One of several is
+   * meant only if no other lies in the line's area or near it.
+   *
+   * @throws BadInput if the name is ambiguous
+   */
+  Position choose(String name, Optional<Position> agreed, List<Landmark> namesakes) {
     List<Candidate> distinct = new ArrayList<>();
-    Stream.of(
-            agreed.stream().map(at -> candidateAt(at, "input.place-of-terms")),
-            ownPointsNamed(name).stream().map(at -> candidateAt(at, "input.place-of-list")),
-            namesakes.stream().filter(_ -> agreed.isEmpty()).map(this::candidateFor))
-        .flatMap(each -> each)
-        .forEach(next -> {
-          if (distinct.stream()
-              .allMatch(it -> it.position().distanceMm(next.position()) > SAME_PLACE_MM)) {
-            distinct.add(next);
-          }
-        });
+    agreed.ifPresent(at -> distinct.add(candidateAt(at, "input.place-of-terms")));
+    for (Position own : ownPointsNamed(name)) {
+      addIfApart(distinct, candidateAt(own, "input.place-of-list"), SAME_PLACE_MM);
+    }
+    for (Landmark place : namesakes) {
+      if (agreed.filter(at -> at.distanceMm(place.position()) <= SAME_AS_AGREED_MM).isEmpty()) {
+        addIfApart(
+            distinct, candidateFor(place), place.code().isEmpty() ? SAME_TOWN_MM : SAME_PLACE_MM);
+      }
+    }
     return distinct.size() == 1
         ? distinct.getFirst().position()
-        : findOnlyOneInArea(distinct).orElseThrow(() -> ambiguous(name, distinct));
+        : findOnlyOneInArea(distinct)
+            .filter(at ->
+                distinct.stream()
+                        .filter(it -> it.position().distanceMm(at) <= RIVAL_RANGE_MM)
+                        .count()
+                    == 1)
+            .orElseThrow(() -> ambiguous(name, distinct));
+  }
+
+  private static void addIfApart(List<Candidate> distinct, Candidate next, long sameMm) {
+    if (distinct.stream().allMatch(it -> it.position().distanceMm(next.position()) > sameMm)) {
+      distinct.add(next);
+    }
   }
 
   private Optional<Position> findInGazetteer(String name) {

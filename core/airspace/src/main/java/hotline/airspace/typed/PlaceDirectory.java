@@ -34,6 +34,11 @@ public interface PlaceDirectory {
     return townNear(position);
   }
 
+  /** Returns whether a city that is known far beyond its region lies at exactly this position. */
+  default boolean hasLargeCityAt(Position position) {
+    return false;
+  }
+
   /** Returns the elevation of the airport at a position, or empty if there is none. */
   default OptionalInt airportElevationFtAt(Position position) {
     return OptionalInt.empty();

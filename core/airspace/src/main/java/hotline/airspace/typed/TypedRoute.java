@@ -37,6 +37,8 @@ public final class TypedRoute {
   /** The distance within which one point of a route can decide the meaning of the next. */
   private static final long NEIGHBOUR_RANGE_MM = 300 * TypedDistance.NAUTICAL_MILE_MM;
 
+  private static final long CLOSE_RANGE_MM = 50 * TypedDistance.NAUTICAL_MILE_MM;
+
   private static final int QUOTED_NAME_LENGTH_MAX = 40;
 
   /**
@@ -214,9 +216,18 @@ public final class TypedRoute {
   private static Optional<String> findPoint(
       String name, List<Landmark> airports, InputReader input) {
     Optional<Position> agreed = TypedBearing.findNamedPoint(name, List.copyOf(input.points()));
-    return input.points() instanceof NamedPoints named && !named.ownPointsNamed(name).isEmpty()
-        ? Optional.of(TypedPosition.write(named.chooseWithOwnPoints(name, agreed, airports)))
-        : agreed.map(_ -> name);
+    if (!(input.points() instanceof NamedPoints named)) {
+      return agreed.map(_ -> name);
+    }
+    boolean isOwn = !named.ownPointsNamed(name).isEmpty();
+    if (!isOwn && agreed.isEmpty()) {
+      return Optional.empty();
+    }
+    Position position = named.choose(name, agreed, airports);
+    // Outside a flight plan, the name of a point of the terms can also mean a town.
+    boolean isPlain =
+        !isOwn && Typed.of(() -> input.position(name)).equals(new Typed.Value<>(position));
+    return Optional.of(isPlain ? name : TypedPosition.write(position));
   }
 
   private static String textOf(Landmark airport, InputReader input) {
@@ -252,7 +263,8 @@ public final class TypedRoute {
 
   /**
    * Resolves a name that several places share, if the most prominent of them is the only one near
-   * the adjacent points of the route.
+   * the adjacent points of the route. It must also be local, a large city or close to such a point,
+   * because the name may belong to a village that is not listed.
    */
   private static Optional<Position> findByNeighbours(
       List<String> names, int index, InputReader input) {
@@ -278,7 +290,12 @@ public final class TypedRoute {
             .filter(place ->
                 neighbours.stream().anyMatch(each -> each.distanceMm(place) <= NEIGHBOUR_RANGE_MM))
             .toList();
-    return near.equals(namesakes.subList(0, 1)) ? Optional.of(near.getFirst()) : Optional.empty();
+    return Optional.of(namesakes.getFirst())
+        .filter(first -> near.equals(List.of(first)))
+        .filter(first ->
+            (input.points() instanceof NamedPoints named && named.isLocal(first))
+                || input.gazetteer().orElseThrow().hasLargeCityAt(first)
+                || neighbours.stream().anyMatch(each -> each.distanceMm(first) <= CLOSE_RANGE_MM));
   }
 
   private static boolean isNamedPoint(String name, InputReader input) {

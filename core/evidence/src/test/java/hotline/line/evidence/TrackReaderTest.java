@@ -8,6 +8,7 @@ import hotline.airspace.Position;
 import hotline.line.evidence.track.EvidenceTrack;
 import hotline.line.evidence.track.EvidenceTrack.Point;
 import hotline.line.evidence.track.TrackReader;
+import hotline.line.evidence.track.Version4Reader;
 import hotline.testkit.GateTest;
 import java.nio.charset.Charset;
 import java.time.Instant;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the reading of tracks. Which positions a file yields is part of versions 3 and 4 of the
- * bundle format, so a case here may change only together with a new version.
+ * Tests the reading of tracks. Which positions a file yields is part of the bundle format, so a
+ * case here may change only in a version that is not released yet.
  */
 class TrackReaderTest {
   private static final Instant START = Instant.parse("2026-11-22T14:02:00Z");
@@ -52,7 +53,7 @@ class TrackReaderTest {
   }
 
   private static List<Position> positionsInVersion3(String text) {
-    return TrackReader.readForBundleVersion3(text.getBytes(UTF_8)).points().stream()
+    return Version4Reader.read(text.getBytes(UTF_8), true).orElseThrow().points().stream()
         .map(Point::position)
         .toList();
   }
@@ -146,6 +147,35 @@ class TrackReaderTest {
     assertThat(track.fault()).isNull();
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          lat deg,lat min,lon deg,lon min       | 47,3.0,8,18.0         | 47,3.3,8,18.42
+          Lat,Min,Sec,N/S,Lon,Min,Sec,E/W       | 47,3,0,N,8,18,0,E     | 47,3,18,N,8,18,25.2,E
+          Latitude,,,Longitude,,                | 47,3,0,8,18,0         | 47,3,18,8,18,25.2
+          Latitude (WGS84),Longitude (WGS84),On | 47.05,8.3,N           | 47.055,8.307,W
+          Enlem,K/G,Boylam,D/B                  | 47.05,Kuzey,8.3,Doğu  | 47.055,K,8.307,D
+          lat,ns,lon,ew                         | 4703.000,N,00818.00,E | 4703.300,N,00818.42,E
+          """)
+  void positionIsReadInEveryNotationOfATable(String headings, String first, String second) {
+    assertSamplePositions(
+        read(
+            "time,%s\n2026-11-22T14:02:00Z,%s\n2026-11-22T14:02:10Z,%s\n"
+                .formatted(headings, first, second)));
+  }
+
+  @Test
+  void unreadPartOfACoordinateRefusesTheTrack() {
+    String rows = "\n2026-11-22T14:02:00Z,47,%s,8,%s\n2026-11-22T14:02:10Z,47,%1$s,8,%2$s\n";
+    assertNotDrawn("Log\ntime,lat,a,lon,b" + rows.formatted("30", "24"), "Line 3: A number beside");
+    byte[] russian =
+        ("time,lat,С/Ю,lon,В/З" + rows.formatted("Ю", "З"))
+            .getBytes(Charset.forName("windows-1251"));
+    assertThat(String.valueOf(TrackReader.read(russian).fault())).contains("hemisphere");
+  }
+
   @Test
   void encodingIsDetected() {
     assertSamplePositions(TrackReader.read(TABLE.getBytes(UTF_16)));
@@ -186,8 +216,8 @@ class TrackReaderTest {
       value = {
         "2026-11-22T14:02:05Z,,,5000,RLF21 | The position is missing.",
         "2026-11-22T14:02:05Z,NaN,8.3,5000,RLF21 | The position is missing.",
-        "2026-11-22T14:02:05Z,91,8.3,5000,RLF21 | beyond 90°",
-        "2026-11-22T14:02:05Z,about 47,8.3,5000,RLF21 | Column lat",
+        "2026-11-22T14:02:05Z,91,8.3,5000,RLF21 | degrees up to 90",
+        "2026-11-22T14:02:05Z,about 47,8.3,5000,RLF21 | Give a position",
         "2026-11-22T14:02:05Z,47,8.3,1e9,RLF21 | too large",
         "2026-11-22T14:02:05Z,47.0 | does not have the 5 columns",
         "01/02/2026 14:02:05,47,8.3,5000,RLF21 | can mean 2026-02-01 or 2026-01-02",

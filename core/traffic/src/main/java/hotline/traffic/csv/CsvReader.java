@@ -230,6 +230,11 @@ public final class CsvReader {
     return joinedCells.get();
   }
 
+  /** Returns all cells of the current row, including those of columns that were not asked for. */
+  public List<String> cells() {
+    return List.copyOf(currentCells);
+  }
+
   /** Returns a cell of the current row, or an empty string if the table lacks the column. */
   public String text(Column column) {
     Integer index = indexByColumn.get(column);

@@ -1,6 +1,7 @@
 package hotline.spreadsheet.layout;
 
 import hotline.spreadsheet.table.Grid;
+import hotline.text.Words;
 import java.util.Set;
 import java.util.regex.Pattern;
 

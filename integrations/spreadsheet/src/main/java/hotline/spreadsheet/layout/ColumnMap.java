@@ -1,22 +1,29 @@
 package hotline.spreadsheet.layout;
 
+import hotline.airspace.table.Axis;
+import hotline.airspace.table.CoordinateColumns;
+import hotline.airspace.table.TableSample;
 import hotline.api.input.SortieText;
 import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.DisclosureWords;
+import hotline.text.Words;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,8 +38,9 @@ public final class ColumnMap {
   /** The number of values from which the kind of a column is judged. */
   private static final int SAMPLES_MAX = 20;
 
-  private static final Pattern NORTH_SOUTH_PATTERN = Pattern.compile("[nsсюkg]|north|south");
-  private static final Pattern EAST_WEST_PATTERN = Pattern.compile("[ewвзdb]|east|west");
+  /** The number of columns without a heading that can complete a coordinate. */
+  private static final int PARTS_MAX = 3;
+
   private static final Pattern POINT_PATTERN =
       Pattern.compile("from|to|(?:via|point|corner)(?:-\\d+)?");
   private static final Set<String> FIELDS_WITH_UNITS =
@@ -52,6 +60,7 @@ public final class ColumnMap {
   private final Set<Integer> remarkColumns = new HashSet<>();
   private final Set<String> answeredFields = new HashSet<>();
   private final Map<String, List<String>> pointsByKind = new HashMap<>();
+  private final Map<String, CoordinateColumns> coordinatesByLatitude = new HashMap<>();
 
   public ColumnMap(SheetTable table, Map<String, String> settings) {
     this.table = table;
@@ -73,7 +82,8 @@ public final class ColumnMap {
         usual.stream().filter(this::isFree).findFirst().ifPresent(column -> assign(field, column));
       }
     });
-    new TreeMap<>(fieldByColumn).forEach(this::attachNeighbours);
+    attachAngleParts();
+    new TreeMap<>(fieldByColumn).forEach(this::attachUnits);
     for (String kind : List.of("via", "point", "corner")) {
       pointsByKind.put(kind, findPoints(kind));
     }
@@ -113,7 +123,8 @@ public final class ColumnMap {
       boolean isPart =
           (isCoordinate && (field.equals(previous) || isFractionOfDegree(meaningOf(column))))
               || ((isCoordinate || field.equals("where") || POINT_PATTERN.matcher(field).matches())
-                  && (isHemisphere(column, "latitude") || isHemisphere(column, "longitude")))
+                  && Stream.of(Axis.values())
+                      .anyMatch(axis -> mostValues(column, axis::isHemisphere)))
               || (FIELDS_WITH_UNITS.contains(field) && !suffixOf(column).isEmpty());
       if (!isPart) {
         fields.put(column, field);
@@ -230,10 +241,8 @@ public final class ColumnMap {
     fieldByColumn.put(column, field);
   }
 
-  private void attachNeighbours(int column, String field) {
-    if (field.endsWith("itude")) {
-      attachAngleParts(column, field);
-    } else if (FIELDS_WITH_UNITS.contains(field)) {
+  private void attachUnits(int column, String field) {
+    if (FIELDS_WITH_UNITS.contains(field)) {
       for (int next = column + 1; isFree(next) && !suffixOf(next).isEmpty(); next++) {
         String suffix = suffixOf(next);
         if (has(field + suffix)) {
@@ -266,34 +275,41 @@ public final class ColumnMap {
         && terms.stream().allMatch(term -> allowed.contains(term) || alsoAllowed.contains(term));
   }
 
-  private void attachAngleParts(int column, String field) {
-    if (isFree(column - 1) && isHemisphere(column - 1, field)) {
-      assign(field + "-hemisphere", column - 1);
+  private void attachAngleParts() {
+    List<String> latitudes =
+        fieldByColumn.values().stream().filter(it -> it.endsWith("latitude")).toList();
+    if (latitudes.isEmpty()) {
+      return;
     }
-    for (int next = column + 1; isFree(next); next++) {
-      Heading heading = meaningOf(next);
-      boolean hasSameSubject =
-          heading.field().endsWith(field.substring(field.lastIndexOf('-') + 1))
-              || heading.hasOnly(Term.MIN, Term.MINUTES, Term.SECONDS);
-      boolean isSeconds = heading.terms().contains(Term.SECONDS);
-      String part = isSeconds || has(field + "-minutes") ? "-seconds" : "-minutes";
-      if (isHemisphere(next, field) && !has(field + "-hemisphere")) {
-        assign(field + "-hemisphere", next);
-      } else if (hasSameSubject
-          && table.headings().containsKey(next)
-          && !has(field + part)
-          && mostValues(column, text -> text.matches("[-+]?\\d+ ?°?"))
-          && mostValues(next, text -> text.matches("[0-5]?\\d([.,]\\d+)?\\D?"))) {
-        assign(field + part, next);
-      } else {
-        return;
+    var sample =
+        new TableSample(
+            IntStream.rangeClosed(
+                    0, Math.min(Collections.max(columns()), table.headings().lastKey() + PARTS_MAX))
+                .mapToObj(column -> table.fullHeadings().getOrDefault(column, ""))
+                .toList(),
+            column -> samples.getOrDefault(column, List.of()));
+    for (String latitude : latitudes) {
+      String longitude = latitude.replace("latitude", "longitude");
+      if (has(longitude)) {
+        var pair =
+            new CoordinateColumns(
+                sample,
+                column(latitude),
+                column(longitude),
+                column -> isFree(column) && !meaningOf(column).isOtherSubject(),
+                latitudes.size() == 1);
+        pair.partsOf(Axis.LATITUDE)
+            .forEach((part, column) -> assign(latitude + "-" + part, column));
+        pair.partsOf(Axis.LONGITUDE)
+            .forEach((part, column) -> assign(longitude + "-" + part, column));
+        coordinatesByLatitude.put(latitude, pair);
       }
     }
   }
 
-  private boolean isHemisphere(int column, String field) {
-    Pattern letters = field.endsWith("latitude") ? NORTH_SOUTH_PATTERN : EAST_WEST_PATTERN;
-    return mostValues(column, text -> letters.matcher(Words.fold(text)).matches());
+  /** Returns the columns of a point's coordinates. The table must have both of them. */
+  public CoordinateColumns coordinatesOf(String point) {
+    return Objects.requireNonNull(coordinatesByLatitude.get(coordinateOf(point, "latitude")));
   }
 
   private List<String> findPoints(String kind) {

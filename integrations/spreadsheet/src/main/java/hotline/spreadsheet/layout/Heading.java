@@ -45,6 +45,7 @@ import static hotline.spreadsheet.layout.Term.UNKNOWN;
 import static hotline.spreadsheet.layout.Term.VIA;
 
 import hotline.text.DisclosureWords;
+import hotline.text.Words;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

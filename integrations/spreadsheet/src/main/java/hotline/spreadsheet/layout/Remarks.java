@@ -1,5 +1,6 @@
 package hotline.spreadsheet.layout;
 
+import hotline.text.Words;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,5 +1,6 @@
 package hotline.spreadsheet.layout;
 
+import hotline.text.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,26 +28,40 @@ public final class DelimitedText {
     return read(text, separator, new Grid.Budget(heapBytesMax), false);
   }
 
-  /** Reads a whole text that may have more rows than a day plan, or throws {@link BadInput}. */
-  public static Grid readList(String text, char separator, int rowsMax) {
-    return read(
-        text, separator, new Grid.Budget(Runtime.getRuntime().maxMemory() / 4, rowsMax), false);
+  /**
+   * Returns the cells of one record, or empty if a quote is not closed and it must be.
+   *
+   * @param mayBeOpen whether the end of the text closes a quote
+   */
+  public static Optional<List<String>> cellsOf(String record, char separator, boolean mayBeOpen) {
+    try (CSVParser parser = CSVParser.parse(record, formatOf(separator, mayBeOpen))) {
+      return Optional.of(
+          parser.stream()
+              .limit(1)
+              .flatMap(CSVRecord::stream)
+              .map(cell -> Grid.Cell.of(cell, Grid.Content.TEXT).text())
+              .toList());
+    } catch (IOException | UncheckedIOException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static CSVFormat formatOf(char separator, boolean mayBeTruncated) {
+    return CSVFormat.DEFAULT
+        .builder()
+        .setDelimiter(separator)
+        .setIgnoreEmptyLines(false)
+        .setIgnoreSurroundingSpaces(true)
+        .setTrailingData(true)
+        .setLenientEof(mayBeTruncated)
+        .get();
   }
 
   private static Grid read(
       String text, char separator, Grid.Budget budget, boolean mayBeTruncated) {
-    CSVFormat format =
-        CSVFormat.DEFAULT
-            .builder()
-            .setDelimiter(separator)
-            .setIgnoreEmptyLines(false)
-            .setIgnoreSurroundingSpaces(true)
-            .setTrailingData(true)
-            .setLenientEof(mayBeTruncated)
-            .get();
     List<Grid.Row> rows = new ArrayList<>();
     int number = 0;
-    try (CSVParser parser = CSVParser.parse(text, format)) {
+    try (CSVParser parser = CSVParser.parse(text, formatOf(separator, mayBeTruncated))) {
       for (CSVRecord record : parser) {
         number++;
         SortedMap<Integer, Grid.Cell> cells = new TreeMap<>();

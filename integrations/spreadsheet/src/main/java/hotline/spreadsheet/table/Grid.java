@@ -84,16 +84,9 @@ public record Grid(String name, boolean hidden, List<Row> rows, Set<Integer> hid
   /** Limits the number of rows and the heap that one file may use. */
   static final class Budget {
     private long heapBytesLeft;
-    private int rowsLeft;
-    private final int rowsMax;
+    private int rowsLeft = ROWS_MAX;
 
     Budget(long heapBytesMax) {
-      this(heapBytesMax, ROWS_MAX);
-    }
-
-    Budget(long heapBytesMax, int rowsMax) {
-      this.rowsMax = rowsMax;
-      rowsLeft = rowsMax;
       heapBytesLeft = heapBytesMax;
     }
 
@@ -105,7 +98,7 @@ public record Grid(String name, boolean hidden, List<Row> rows, Set<Integer> hid
     void charge(long heapBytes) {
       heapBytesLeft -= heapBytes;
       if (rowsLeft < 0 || heapBytesLeft < 0) {
-        throw new BadInput("spreadsheet.too-large", rowsMax);
+        throw new BadInput("spreadsheet.too-large", ROWS_MAX);
       }
     }
   }

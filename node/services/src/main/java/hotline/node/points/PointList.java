@@ -6,11 +6,15 @@ import hotline.api.query.PointApi;
 import hotline.text.BadInput;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +29,7 @@ public final class PointList {
   static final PointList UNKNOWN = new PointList(new TreeMap<>());
 
   private static final int STRETCHES_MAX = 5_000;
-  private static final int NAMESAKES_MAX = 50;
+
   private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
   private final SortedMap<String, List<ListedPlace>> placesByName;
@@ -104,7 +108,7 @@ public final class PointList {
       if (namesakes.stream().anyMatch(each -> each.positions().equals(entry.positions()))) {
         continue;
       }
-      if (namesakes.size() >= (entry.isStretch() ? 1 : NAMESAKES_MAX)) {
+      if (namesakes.size() >= namesakesMaxOf(entry)) {
         throw new BadInput("points.repeated", entry.name());
       }
       namesakes.add(entry);
@@ -117,6 +121,22 @@ public final class PointList {
       throw new BadInput("points.full", PointApi.POINTS_MAX, STRETCHES_MAX);
     }
     return new PointList(next);
+  }
+
+  private static int namesakesMaxOf(ListedPlace entry) {
+    return entry.isStretch() ? 1 : PointApi.NAMESAKES_MAX;
+  }
+
+  /** Returns a test for those of some entries whose name has too many positions among them. */
+  public static Predicate<ListedPlace> isTooFrequentIn(List<ListedPlace> entries) {
+    Map<String, Set<List<Position>>> positionsByName = new HashMap<>();
+    for (ListedPlace each : entries) {
+      positionsByName
+          .computeIfAbsent(fold(each.name()), _ -> new HashSet<>())
+          .add(each.positions());
+    }
+    return entry ->
+        positionsByName.getOrDefault(fold(entry.name()), Set.of()).size() > namesakesMaxOf(entry);
   }
 
   /** Returns a list without the entries of a name. */

@@ -54,6 +54,9 @@ public interface ImportApi {
   /** The name of the import setting that declares new flights as {@code exact} or {@code broad}. */
   String DISCLOSURE_SETTING_NAME = "disclosure";
 
+  /** The name of the import setting that gives the encoding of a text file of any format. */
+  String ENCODING_SETTING_NAME = "encoding";
+
   List<String> ALL_SETTING_NAMES =
       Stream.concat(
               NOTICE_FIELD_NAMES.stream()

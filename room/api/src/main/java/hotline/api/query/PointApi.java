@@ -9,7 +9,12 @@ import java.util.List;
  * be read causes a {@code RefusedException}.
  */
 public interface PointApi {
-  int POINTS_MAX = 20_000;
+  int POINTS_MAX = 40_000;
+
+  /** The number of positions that one name can have. */
+  int NAMESAKES_MAX = 50;
+
+  int FILE_ROWS_MAX = 60_000;
   int FILE_BYTES_MAX = 8 << 20;
 
   /** The course of a stretch that has no bend. */

@@ -40,17 +40,19 @@ public sealed interface PointRequest extends Request {
       right = Right.SPEAK)
   record Remove(String name) implements PointRequest {}
 
-  /** Adds the entries of a CSV or GPX file. If one of them is invalid, nothing is changed. */
+  /** Adds the entries of a table, or of a GPX or KML file. The reply names those left out. */
   @Operation(
       path = "/points/load",
-      summary = "Load points from a CSV or GPX file",
+      summary = "Load points from a CSV, SeeYou, GPX or KML file",
       right = Right.SPEAK,
       bytesMax = PointApi.FILE_BYTES_MAX)
   @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
   record Load(
       byte[] bytes,
       @InQuery("Whether to remove the entries that earlier files brought, and this one lacks")
-          @Nullable Boolean replace)
+          @Nullable Boolean replace,
+      @InQuery("The encoding of a file that is not in Unicode, such as windows-1252")
+          @Nullable String encoding)
       implements PointRequest {}
 
   /**

@@ -73,7 +73,7 @@ public final class SpreadsheetViews {
                   "height-reference",
                   "radius-unit"),
               COLUMN_SETTING_NAMES,
-              List.of(IGNORE_SETTING, "date-default", "encoding", "points"),
+              List.of(IGNORE_SETTING, "date-default", "points"),
               SOURCE_SETTING_NAMES,
               TIMETABLE_SETTING_NAMES,
               List.of(ImportApi.DISCLOSURE_SETTING_NAME))
@@ -134,8 +134,17 @@ public final class SpreadsheetViews {
   /** A cell of a displayed table. It is doubtful if an error or a warning refers to it. */
   public record DisplayedCell(String text, boolean doubtful, boolean struck) {}
 
-  /** An ambiguity that one setting resolves. Without choices, the answer is free text. */
-  public record ImportQuestion(String setting, Sentence question, List<String> choices) {}
+  /**
+   * An ambiguity that one setting resolves. Without choices, the answer is free text.
+   *
+   * @param previews how some words of the file read under each choice; empty if there are none
+   */
+  public record ImportQuestion(
+      String setting, Sentence question, List<String> choices, List<String> previews) {
+    public ImportQuestion(String setting, Sentence question, List<String> choices) {
+      this(setting, question, choices, List.of());
+    }
+  }
 
   /** The number of items with one kind of change. */
   public record RowCount(RowChange change, int count) {}

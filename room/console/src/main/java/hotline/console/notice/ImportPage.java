@@ -84,10 +84,14 @@ public record ImportPage(@Nullable ImportTable table, @Nullable Sentence failure
     return options;
   }
 
-  /** Returns the settings that say how to read the file. The choice of broad has its own form. */
+  /**
+   * Returns the settings that say how to read the file. Broad and the encoding have their own
+   * forms.
+   */
   public static List<ImportApi.ImportSetting> mappingSettings(ImportReview review) {
     return review.mapping().stream()
         .filter(each -> !each.name().equals(ImportApi.DISCLOSURE_SETTING_NAME))
+        .filter(each -> !each.name().equals(ImportApi.ENCODING_SETTING_NAME))
         .toList();
   }
 
@@ -121,6 +125,15 @@ public record ImportPage(@Nullable ImportTable table, @Nullable Sentence failure
   /** Returns the answers to a question. Those that name a source or a shape are translated. */
   public static List<Option> answerOptions(
       PageContext page, SpreadsheetViews.ImportQuestion question) {
+    if (!question.previews().isEmpty()) {
+      return Option.of(
+          question.choices(),
+          each ->
+              page.text(
+                  "import.encoding-choice",
+                  each,
+                  question.previews().get(question.choices().indexOf(each))));
+    }
     if (!question.setting().endsWith("-source")
         && !Set.of("points", "airports", "local-times").contains(question.setting())) {
       return Option.of(question.choices(), each -> each);

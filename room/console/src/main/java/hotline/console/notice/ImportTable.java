@@ -1,6 +1,7 @@
 package hotline.console.notice;
 
 import hotline.api.input.SortieSetting;
+import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.DisplayedImport;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportReview;
@@ -205,10 +206,19 @@ public final class ImportTable {
 
   /** Returns the notes on the whole file. */
   public List<Sentence> fileNotes() {
-    return Stream.concat(
-            summary().flatMap(sheet -> sheet.notes().stream()),
-            review().ansi() ? Stream.of(Sentence.of("import.ansi")) : Stream.empty())
-        .toList();
+    return listsFlights() || encoding().isEmpty()
+        ? summary().flatMap(sheet -> sheet.notes().stream()).toList()
+        : List.of(Sentence.of("import.code-page", encoding()));
+  }
+
+  /** Returns the encoding that was chosen for the file, or the empty string if it needed none. */
+  public String encoding() {
+    return ImportPage.settingOf(review(), ImportApi.ENCODING_SETTING_NAME);
+  }
+
+  public boolean asksForEncoding() {
+    return fileQuestions().stream()
+        .anyMatch(it -> it.setting().equals(ImportApi.ENCODING_SETTING_NAME));
   }
 
   /** Returns whether a flight of the file is declared already. */

@@ -4,8 +4,10 @@ import hotline.line.body.IncidentBody;
 import hotline.line.evidence.bundle.CheckedBundle.EvidenceFile;
 import hotline.line.evidence.track.EvidenceTrack;
 import hotline.line.evidence.track.TrackReader;
+import hotline.line.evidence.track.Version4Reader;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Writes the tracks among a bundle's evidence files as GeoJSON. Other files are skipped. */
@@ -26,12 +28,12 @@ final class BundleTracks {
               + ",\"entry\":"
               + file.sealingEntry().index();
       List<String> points;
-      if (bundle.index().version().compareTo(BundleVersion.THREE) < 0) {
+      if (!bundle.index().version().isAtLeast(BundleVersion.THREE)) {
         points = pointsBeforeVersion3(file.content(), file.evidence().sort());
       } else {
-        EvidenceTrack track = read(file.content(), bundle.index().version());
-        points = pointsOf(track);
-        properties += ",\"omitted\":" + track.omitted();
+        Optional<EvidenceTrack> track = read(file.content(), bundle.index().version());
+        points = track.map(BundleTracks::pointsOf).orElse(List.of());
+        properties += ",\"omitted\":" + track.map(EvidenceTrack::omitted).orElse(0);
       }
       if (!points.isEmpty()) {
         json.addLineString(properties, points);
@@ -52,14 +54,14 @@ final class BundleTracks {
     return track.points().stream().map(each -> GeoJson.formatPoint(each.position())).toList();
   }
 
-  private static EvidenceTrack read(BundlePart file, BundleVersion version) {
+  private static Optional<EvidenceTrack> read(BundlePart file, BundleVersion version) {
     if (file.length() > TrackReader.FILE_BYTES_MAX) {
-      return TrackReader.TOO_LARGE;
+      return Optional.empty();
     }
     ByteBuffer bytes = ByteBuffer.allocate((int) file.length());
     file.source().emit(bytes::put);
-    return version == BundleVersion.THREE
-        ? TrackReader.readForBundleVersion3(bytes.array())
-        : TrackReader.read(bytes.array());
+    return version.isAtLeast(BundleVersion.FIVE)
+        ? Optional.of(TrackReader.read(bytes.array()))
+        : Version4Reader.read(bytes.array(), version == BundleVersion.THREE);
   }
 }

@@ -20,18 +20,29 @@ public enum BundleVersion {
    */
   THREE(3),
 
-  /**
-   * This version has the reports of version 2, and reads tracks as the page of an incident does.
-   */
-  FOUR(4);
+  /** This version also reads columns for the hemispheres, and never joins two aircraft. */
+  FOUR(4),
 
-  /** The only version that is written. The others remain so that their bundles verify. */
-  static final BundleVersion NEWEST = FOUR;
+  /**
+   * This version reads tracks as the page of an incident does, including minutes and seconds in
+   * their own columns.
+   */
+  FIVE(5);
+
+  /**
+   * The only version that is written. The others remain so that their bundles verify. Until a
+   * release has written it, further changes of the generated files can join this version.
+   */
+  static final BundleVersion NEWEST = FIVE;
 
   private final int number;
 
   BundleVersion(int number) {
     this.number = number;
+  }
+
+  boolean isAtLeast(BundleVersion other) {
+    return number >= other.number;
   }
 
   /** Returns the first line of the bundle's index file, which identifies the format version. */

@@ -54,7 +54,7 @@ final class TrackBuilder {
   /** The index of the first point of each recording, if the file has several. */
   private final List<Integer> recordingStarts = new ArrayList<>();
 
-  /** See {@link TrackReader#readForBundleVersion3}. */
+  /** See {@link Version4Reader#read}. */
   private final boolean isVersion3;
 
   TrackBuilder(boolean isVersion3) {

@@ -3,19 +3,12 @@ package hotline.line.evidence.track;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The columns of a track's table, with the headings by which they are recognised. */
+/** The columns of a track's table other than its position, with their headings. */
 enum TrackColumn {
   TIME(
       "(utc|gps)?(time|datetime|timestamp|unixtime|epoch|время|датаивремя|zaman|saat|الوقت)"
           + "(utc|gmt|z|s|ms)?|utc|t"),
   DATE("(utc)?(date|дата|tarih|التاريخ)(utc)?"),
-  LATITUDE("(gps)?(lat|latitude|широта|enlem|خطالعرض)(deg|degrees|dd|wgs84)?"),
-  LONGITUDE("(gps)?(lng|lon|long|longitude|долгота|boylam|خطالطول)(deg|degrees|dd|wgs84)?"),
-  NORTH_SOUTH("ns(indicator)?|northsouth|(lat|latitude)(ns|dir|direction|hem|hemi|hemisphere|ref)"),
-  EAST_WEST(
-      "ew(indicator)?|eastwest|(lng|lon|long|longitude)(ew|dir|direction|hem|hemi|hemisphere|ref)"),
-  /** The latitude and the longitude in one cell. */
-  POSITION("position|latlon|latlng"),
   /** Other heights are not read, because their reference is unknown or different. */
   PRESSURE_FEET(
       "(pressure|baro|barometric)(alt|altitude)?(ft|feet)|(height|alt|altitude)(ft|feet)std"),

@@ -5,6 +5,7 @@ import hotline.line.evidence.track.EvidenceTrack.Form;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import hotline.text.TextDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Reads the track in an evidence file. The file may be hostile, and never causes an exception. */
@@ -23,32 +24,19 @@ public final class TrackReader {
   private TrackReader() {}
 
   public static EvidenceTrack read(byte[] file) {
-    return read(file, false);
-  }
-
-  /**
-   * Reads a file as version 3 of the bundle format does. That version ignores columns for the
-   * hemispheres, draws points at 0 N 0 E, and tells aircraft apart only by plain names.
-   */
-  public static EvidenceTrack readForBundleVersion3(byte[] file) {
-    return read(file, true);
-  }
-
-  private static EvidenceTrack read(byte[] file, boolean isVersion3) {
     if (file.length > FILE_BYTES_MAX) {
       return TOO_LARGE;
     }
-    String text;
-    try {
-      text = TextDecoder.lenient("").decodeAll(file);
-    } catch (BadInput _) {
-      return UNKNOWN_FORMAT;
-    }
+    // Nobody can be asked about a sealed file. A track needs only ASCII and the degree sign.
+    String text =
+        TextDecoder.decodeReplacing(
+            file,
+            TextDecoder.isUnicode(file) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
     try {
       Optional<EvidenceTrack> track =
           GpxTrack.isGpx(text)
-              ? Optional.of(GpxTrack.read(text, isVersion3))
-              : TrackTable.read(text, isVersion3);
+              ? Optional.of(GpxTrack.read(text, /* isVersion3= */ false))
+              : TrackTable.read(text);
       return track.orElse(UNKNOWN_FORMAT);
     } catch (TrackBuilder.SeveralAircraftException e) {
       return EvidenceTrack.unreadable(e.sentence(), Form.SEVERAL_TRACKS);

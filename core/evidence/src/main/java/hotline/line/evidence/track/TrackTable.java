@@ -3,22 +3,20 @@ package hotline.line.evidence.track;
 import static hotline.line.evidence.track.TrackColumn.AIRCRAFT;
 import static hotline.line.evidence.track.TrackColumn.CALL_SIGN;
 import static hotline.line.evidence.track.TrackColumn.DATE;
-import static hotline.line.evidence.track.TrackColumn.EAST_WEST;
 import static hotline.line.evidence.track.TrackColumn.FLIGHT_LEVEL;
-import static hotline.line.evidence.track.TrackColumn.LATITUDE;
-import static hotline.line.evidence.track.TrackColumn.LONGITUDE;
-import static hotline.line.evidence.track.TrackColumn.NORTH_SOUTH;
-import static hotline.line.evidence.track.TrackColumn.POSITION;
 import static hotline.line.evidence.track.TrackColumn.PRESSURE_FEET;
 import static hotline.line.evidence.track.TrackColumn.TIME;
 
 import hotline.airspace.Position;
-import hotline.airspace.typed.TypedPosition;
+import hotline.airspace.table.Axis;
+import hotline.airspace.table.PositionColumns;
+import hotline.airspace.table.TableSample;
 import hotline.line.evidence.track.EvidenceTrack.Point;
 import hotline.text.BadInput;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.csv.CsvReader;
 import hotline.traffic.csv.CsvReader.Column;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -29,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a track from a table whose columns are found by their headings, in any order. */
@@ -37,34 +36,46 @@ final class TrackTable {
   private static final int COLUMNS_MAX = 500;
   private static final int FEET_MAX = 200_000;
   private static final Pattern GROUPED_FEET = Pattern.compile("-?\\d\\d?[.,]\\d{3}");
-  private static final Pattern HEMISPHERE = Pattern.compile("[NS] ?\\d.*|\\d.*[NS]");
 
   /** A first row without a digit in any of these columns is taken for a row of units. */
   private static final Map<TrackColumn, String> UNITS =
-      Map.of(TIME, "s", DATE, "s", LATITUDE, "deg", LONGITUDE, "deg", PRESSURE_FEET, "ft");
+      Map.of(TIME, "s", DATE, "s", PRESSURE_FEET, "ft");
 
   private final Map<TrackColumn, Column> columns = new EnumMap<>(TrackColumn.class);
+  private final PositionColumns positions;
   private final CsvReader rows;
-  private final TrackBuilder track;
+  private final TrackBuilder track = new TrackBuilder(/* isVersion3= */ false);
+  private final int titleCount;
 
-  private TrackTable(String text, Map<TrackColumn, List<String>> headings, boolean isVersion3) {
-    track = new TrackBuilder(isVersion3);
+  private TrackTable(
+      String text, int titleCount, List<String> headings, PositionColumns positions) {
+    this.titleCount = titleCount;
+    this.positions = positions;
     Map<Column, String> units = new HashMap<>();
-    headings.forEach((role, names) -> {
-      // Of several times, the one in UTC is read. Nothing decides between two latitudes.
-      if (names.size() > 1 && Set.of(LATITUDE, LONGITUDE, POSITION, PRESSURE_FEET).contains(role)) {
-        throw new BadInput("csv.column-twice", TrackBuilder.quote(names.getFirst()));
+    findRoles(headings)
+        .forEach((role, names) -> {
+          // Of several times, the one in UTC is read. Nothing decides between two heights.
+          if (names.size() > 1 && role == PRESSURE_FEET) {
+            throw new BadInput("csv.column-twice", TrackBuilder.quote(names.getFirst()));
+          }
+          String name =
+              names.stream()
+                  .filter(each -> each.toLowerCase(Locale.ROOT).contains("utc"))
+                  .findFirst()
+                  .orElse(names.getFirst());
+          var column = new Column(name, true);
+          columns.put(role, column);
+          units.put(column, UNITS.getOrDefault(role, ""));
+        });
+    List<Column> wanted = new ArrayList<>(columns.values());
+    // The degrees show which decimal mark the table uses.
+    for (int index : positions.degreeColumns()) {
+      if (headings.stream().filter(headings.get(index)::equalsIgnoreCase).count() == 1) {
+        wanted.add(new Column(headings.get(index), true));
+        units.put(wanted.getLast(), "deg");
       }
-      String name =
-          names.stream()
-              .filter(each -> each.toLowerCase(Locale.ROOT).contains("utc"))
-              .findFirst()
-              .orElse(names.getFirst());
-      var column = new Column(name, true);
-      columns.put(role, column);
-      units.put(column, UNITS.getOrDefault(role, ""));
-    });
-    rows = new CsvReader(text.lines().iterator(), List.copyOf(columns.values()), units);
+    }
+    rows = new CsvReader(text.lines().skip(titleCount).iterator(), wanted, units);
   }
 
   /**
@@ -72,35 +83,56 @@ final class TrackTable {
    *
    * @throws BadInput if the table cannot be drawn
    */
-  static Optional<EvidenceTrack> read(String text, boolean isVersion3) {
-    Map<TrackColumn, List<String>> headings =
-        text.lines()
-            .limit(HEADER_LINES_MAX)
-            .map(line -> findHeadings(line, isVersion3))
-            .max(Comparator.comparingInt(Map::size))
-            .orElse(Map.of());
-    boolean hasLatitude = headings.containsKey(LATITUDE);
-    boolean hasLongitude = headings.containsKey(LONGITUDE);
-    boolean hasPosition = (hasLatitude && hasLongitude) || headings.containsKey(POSITION);
-    if (hasPosition && (headings.containsKey(TIME) || headings.containsKey(DATE))) {
-      return Optional.of(new TrackTable(text, headings, isVersion3).readRows());
+  static Optional<EvidenceTrack> read(String text) {
+    List<String> start = text.lines().limit(HEADER_LINES_MAX + TableSample.ROWS_MAX).toList();
+    int index =
+        IntStream.range(0, Math.min(start.size(), HEADER_LINES_MAX))
+            .boxed()
+            .max(Comparator.comparingInt(each -> countKnown(headingsIn(start.get(each)))))
+            .orElse(-1);
+    List<String> headings = index < 0 ? List.of() : headingsIn(start.get(index));
+    if (headings.isEmpty()) {
+      return Optional.empty();
     }
-    if (hasLatitude || hasLongitude) {
-      throw new BadInput("csv.columns-missing", hasPosition ? "time" : hasLatitude ? "lon" : "lat");
+    CsvColumns layout = CsvColumns.of(start.get(index));
+    var sample =
+        TableSample.of(
+            headings,
+            start.stream().skip(index + 1L).flatMap(it -> layout.cells(it).stream()).toList());
+    Optional<PositionColumns> positions =
+        PositionColumns.find(
+            sample, column -> findRoles(List.of(sample.heading(column))).isEmpty());
+    Map<TrackColumn, List<String>> roles = findRoles(headings);
+    if (positions.isPresent() && (roles.containsKey(TIME) || roles.containsKey(DATE))) {
+      return Optional.of(new TrackTable(text, index, headings, positions.get()).readRows());
     }
-    return Optional.empty();
+    Set<Axis> axes = PositionColumns.axesIn(headings);
+    if (axes.isEmpty()) {
+      return Optional.empty();
+    }
+    String missing = axes.contains(Axis.LONGITUDE) ? "lat" : "lon";
+    throw new BadInput(
+        "csv.columns-missing",
+        positions.isPresent() ? "time" : axes.size() > 1 ? "lat, lon" : missing);
   }
 
-  private static Map<TrackColumn, List<String>> findHeadings(String line, boolean isVersion3) {
+  private static List<String> headingsIn(String line) {
     // The limit bounds the work for a file that consists of separators.
-    List<String> cells =
-        line.chars().filter(each -> ",;\t|".indexOf(each) >= 0).count() > COLUMNS_MAX
-            ? List.of()
-            : CsvColumns.of(line).cells(line).orElse(List.of());
+    return line.chars().filter(each -> ",;\t|".indexOf(each) >= 0).count() > COLUMNS_MAX
+        ? List.of()
+        : CsvColumns.of(line).cells(line).orElse(List.of());
+  }
+
+  private static int countKnown(List<String> headings) {
+    return findRoles(headings).size()
+        + (PositionColumns.areNamedIn(headings) ? 2 : PositionColumns.axesIn(headings).size());
+  }
+
+  private static Map<TrackColumn, List<String>> findRoles(List<String> headings) {
     Map<TrackColumn, List<String>> found = new EnumMap<>(TrackColumn.class);
     for (TrackColumn role : TrackColumn.values()) {
-      List<String> names = cells.stream().filter(role::hasHeading).toList();
-      if (!names.isEmpty() && !(isVersion3 && (role == NORTH_SOUTH || role == EAST_WEST))) {
+      List<String> names = headings.stream().filter(role::hasHeading).toList();
+      if (!names.isEmpty()) {
         found.put(role, names);
       }
     }
@@ -118,7 +150,7 @@ final class TrackTable {
         point =
             new Point(TrackTimes.parse(timeText()), track.requireFix(position()), pressureFeet());
       } catch (BadInput e) {
-        track.omit(rows.line(), e);
+        track.omit(titleCount + rows.line(), e);
         continue;
       }
       track.add(point, text(CALL_SIGN), text(AIRCRAFT));
@@ -134,36 +166,7 @@ final class TrackTable {
   }
 
   private Position position() {
-    if (!columns.containsKey(LATITUDE) || !columns.containsKey(LONGITUDE)) {
-      return parsePosition(text(POSITION));
-    }
-    String latitude = text(LATITUDE);
-    return HEMISPHERE.matcher(latitude).matches()
-        ? parsePosition(latitude + " " + text(LONGITUDE))
-        : TrackBuilder.toPosition(
-            degrees(LATITUDE, NORTH_SOUTH, "N", "S"), degrees(LONGITUDE, EAST_WEST, "E", "W"));
-  }
-
-  /** Returns an angle, with the sign that the column of its hemisphere gives, if there is one. */
-  private double degrees(
-      TrackColumn angle, TrackColumn hemisphere, String positive, String negative) {
-    double degrees = number(angle);
-    if (!columns.containsKey(hemisphere) || Double.isNaN(degrees)) {
-      return degrees;
-    }
-    String letter =
-        text(hemisphere).toUpperCase(Locale.ROOT).replaceFirst("(ORTH|OUTH|AST|EST)$", "");
-    if (!letter.equals(negative) && !(letter.equals(positive) && degrees >= 0)) {
-      throw new BadInput("track-file.hemisphere");
-    }
-    return letter.equals(negative) ? -Math.abs(degrees) : degrees;
-  }
-
-  private static Position parsePosition(String text) {
-    if (text.isEmpty()) {
-      throw new BadInput("track-file.no-position");
-    }
-    return TypedPosition.position(text);
+    return positions.read(rows.cells()).orElseThrow(() -> new BadInput("track-file.no-position"));
   }
 
   private @Nullable Double pressureFeet() {

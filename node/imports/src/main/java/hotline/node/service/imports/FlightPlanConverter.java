@@ -44,6 +44,9 @@ final class FlightPlanConverter {
   /** Two points that are closer than this are the same place. */
   private static final long SAME_PLACE_MM = 300_000;
 
+  /** A word of a remark is not taken for a place that lies further from the route than this. */
+  private static final long NAMESAKE_RANGE_MM = 150 * NM_MM;
+
   /** Covers the rounding of a position to whole minutes. */
   private static final long ROUNDING_MM = NM_MM;
 
@@ -132,9 +135,40 @@ final class FlightPlanConverter {
                 at -> points.stream().allMatch(it -> it.position().distanceMm(at) > reachMm))) {
       draft.warnings.add(Sentence.of("filed.remark.place"));
     }
+    comparePlaces(points, reachMm);
+    if (remarks.mayCancel()) {
+      draft.warnings.add(Sentence.of("filed.remark.cancelled"));
+    }
     if (remarks.hasOtherTime()) {
       draft.warnings.add(Sentence.of("filed.remark.time"));
     }
+  }
+
+  /** Warns about a remark that names a place off the route, or a landing between its ends. */
+  private void comparePlaces(List<Point> points, long reachMm) {
+    PlanRemarks remarks = plan.remarks();
+    List<Point> covered =
+        remarks.mentionsLanding() ? List.of(points.getFirst(), points.getLast()) : points;
+    boolean isOffRoute = false;
+    boolean namesPlace = false;
+    for (String word : remarks.places()) {
+      List<Position> meanings =
+          places.meaningsOf(word).stream()
+              .filter(at -> isNear(at, points, NAMESAKE_RANGE_MM))
+              .toList();
+      namesPlace |= !meanings.isEmpty();
+      isOffRoute |=
+          !meanings.isEmpty() && meanings.stream().noneMatch(at -> isNear(at, covered, reachMm));
+    }
+    boolean isLocalFlight = distanceMm(points.getFirst(), points.getLast()) == 0;
+    if (isOffRoute || (remarks.mentionsLanding() && !namesPlace && !isLocalFlight)) {
+      draft.warnings.add(
+          Sentence.of(remarks.mentionsLanding() ? "filed.remark.landing" : "filed.remark.name"));
+    }
+  }
+
+  private static boolean isNear(Position place, List<Point> points, long rangeMm) {
+    return points.stream().anyMatch(each -> each.position().distanceMm(place) <= rangeMm);
   }
 
   private void compareEstimates(PlanTiming timing, Duration margin) {

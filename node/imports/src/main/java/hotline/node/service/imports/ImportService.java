@@ -172,6 +172,8 @@ public final class ImportService implements ImportApi {
   private final Supplier<List<FlightViews.Notice>> noticesSupplier;
   private final MappingStore mappingStore;
   private final BroadImportMemory broadMemory;
+  private final EncodingMemory encodingMemory;
+  private final EncodedImports encodings;
 
   /**
    * The imported files that are held in memory, by ID. This map, {@code mappingStore} and {@code
@@ -199,6 +201,13 @@ public final class ImportService implements ImportApi {
     this.mappingStore = new MappingStore(context.config().data());
     this.broadMemory =
         new BroadImportMemory(context.config().data(), mappingStore::hasBroadMapping);
+    encodingMemory = new EncodingMemory(context.config().data());
+    encodings = new EncodedImports(encodingMemory, (id, text) -> replace(id, parse(text)));
+  }
+
+  /** Returns the answers about encodings, which lists of points share. */
+  public EncodingMemory encodingMemory() {
+    return encodingMemory;
   }
 
   @Override
@@ -207,7 +216,9 @@ public final class ImportService implements ImportApi {
     String id = hashHex(bytes);
     lastReading = null;
     lastSorties = null;
-    cacheImportedFile(id, parse(bytes));
+    if (!encodings.accept(id, bytes)) {
+      cacheImportedFile(id, parse(bytes));
+    }
     return new ImportedFile(id);
   }
 
@@ -216,6 +227,11 @@ public final class ImportService implements ImportApi {
     String id = hashHex(copies.toString().getBytes(StandardCharsets.UTF_8));
     cacheImportedFile(id, new CachedFile(null, null, null, copies, Map.of(), Set.of()));
     return new ImportedFile(id);
+  }
+
+  private synchronized void replace(String id, CachedFile file) {
+    cachedFilesById.remove(id);
+    cacheImportedFile(id, file);
   }
 
   private static CachedFile parse(byte[] bytes) {
@@ -308,6 +324,14 @@ public final class ImportService implements ImportApi {
 
   @Override
   public DisplayedImport displayImport(ImportQuery query) {
+    return encodings
+        .applyAnswer(query)
+        .map(this::display)
+        .map(it -> new DisplayedImport(encodings.annotate(it.review()), it.details(), it.tables()))
+        .orElseGet(() -> new DisplayedImport(encodings.ask(query.file()), List.of(), List.of()));
+  }
+
+  private DisplayedImport display(ImportQuery query) {
     CachedFile opened = applyMappingChanges(query);
     if (opened.listsSorties()) {
       SortieReview review = reviewSorties(opened);
@@ -317,7 +341,7 @@ public final class ImportService implements ImportApi {
       SpreadsheetReview review = reviewSpreadsheet(opened);
       return meetings.addToRows(review.display(query), review.decisions());
     }
-    return meetings.addToItems(reviewImport(query));
+    return meetings.addToItems(review(query));
   }
 
   @Override
@@ -360,6 +384,13 @@ public final class ImportService implements ImportApi {
 
   @Override
   public ImportReview reviewImport(ImportQuery query) {
+    return encodings
+        .applyAnswer(query)
+        .map(rest -> encodings.annotate(review(rest)))
+        .orElseGet(() -> encodings.ask(query.file()));
+  }
+
+  private ImportReview review(ImportQuery query) {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     CachedFile opened = applyMappingChanges(query);
     AirspaceFile file = opened.file();
@@ -417,7 +448,7 @@ public final class ImportService implements ImportApi {
     return new ImportReview(
         query.file(),
         file.formatName(),
-        file.isDecodedAsWindows1252(),
+        /* ansi= */ false,
         file.items().size(),
         (int) file.items().stream().filter(item -> item.setAsideReason != null).count(),
         List.copyOf(file.propertyNames()),

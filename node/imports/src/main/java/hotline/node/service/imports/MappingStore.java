@@ -49,7 +49,10 @@ final class MappingStore {
   }
 
   Map<String, String> read(String key) {
-    return new HashMap<>(readAll().getOrDefault(key, Map.of()));
+    Map<String, String> settings = new HashMap<>(readAll().getOrDefault(key, Map.of()));
+    // Releases up to 0.10.0 stored this answer by the headings.
+    settings.remove(ImportApi.ENCODING_SETTING_NAME);
+    return settings;
   }
 
   /** Returns whether broad is the choice in any saved mapping. */

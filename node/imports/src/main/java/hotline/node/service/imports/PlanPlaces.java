@@ -2,6 +2,7 @@ package hotline.node.service.imports;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Landmark;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.SortieSetting;
 import hotline.api.input.SortieText;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Resolves the names of one flight plan, and notes where each position came from. The officer's
@@ -71,6 +73,20 @@ final class PlanPlaces {
     draft.refuse(
         step.role() == Step.Role.SITE ? "filed.unknown-site" : "filed.unknown-point", name);
     return List.of();
+  }
+
+  /** Returns every position that a word of a remark could name. */
+  List<Position> meaningsOf(String word) {
+    return Stream.of(
+            input.points().stream()
+                .filter(it -> it.getKey().equalsIgnoreCase(word))
+                .map(Map.Entry::getValue),
+            list.named(word).stream().flatMap(it -> it.positions().stream()),
+            input.gazetteer().stream()
+                .flatMap(it -> it.find(word).stream())
+                .map(Landmark::position))
+        .flatMap(each -> each)
+        .toList();
   }
 
   private void askForPoint(String name, List<PlaceChoice> choices) {

@@ -1,22 +1,19 @@
 package hotline.node.service.points;
 
-import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
-import hotline.airspace.typed.TypedPosition;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.input.SortieSetting;
 import hotline.api.query.PointApi;
 import hotline.api.request.PointRequest;
-import hotline.formats.GpxPoints;
 import hotline.node.base.RequestMemory;
 import hotline.node.points.ListedPlace;
 import hotline.node.points.PointList;
 import hotline.node.points.PointStore;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.imports.ImportService;
-import hotline.spreadsheet.PointTable;
+import hotline.spreadsheet.points.PointTable;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -24,7 +21,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** Answers the queries and executes the requests of the party's list. It is thread-safe. */
 public final class PointService implements PointApi {
@@ -78,8 +74,7 @@ public final class PointService implements PointApi {
             case PointRequest.SaveStretch(String name, String via) ->
                 save(List.of(ListedPlace.stretch(name, via, input, PointSource.TYPED, now)));
             case PointRequest.Remove(String name) -> remove(name);
-            case PointRequest.Load load ->
-                load(readFile(load.bytes(), now), Boolean.TRUE.equals(load.replace()));
+            case PointRequest.Load load -> load(load, now);
             case PointRequest.Remember answers ->
                 imports.moveAnswers(
                     answers.file(), answers.settings(), given -> save(toPlaces(given, input, now)));
@@ -128,7 +123,14 @@ public final class PointService implements PointApi {
   }
 
   /** Adds the entries of a file. Those that the list already has keep their origin and date. */
-  private Sentence load(List<ListedPlace> loaded, boolean replaces) {
+  private Sentence load(PointRequest.Load request, Instant now) {
+    RequestMemory.reserveInTurn(HEAP_BYTES_PER_FILE_BYTE * request.bytes().length);
+    PointFile file =
+        PointFile.read(request.bytes(), request.encoding(), imports.encodingMemory(), now);
+    return add(file.places(), Boolean.TRUE.equals(request.replace())).followedBy(file.notes());
+  }
+
+  private Sentence add(List<ListedPlace> loaded, boolean replaces) {
     List<String> moved = new ArrayList<>();
     store.change(list -> {
       List<ListedPlace> places = new ArrayList<>();
@@ -153,43 +155,5 @@ public final class PointService implements PointApi {
         ? added
         : added.followedBy(
             Sentence.of("points.moved", moved.size(), moved.stream().limit(10).toList()));
-  }
-
-  /** Reads a file. It must give coordinates, so that it means the same on every line. */
-  private static List<ListedPlace> readFile(byte[] bytes, Instant now) {
-    RequestMemory.reserveInTurn(HEAP_BYTES_PER_FILE_BYTE * bytes.length);
-    List<ListedPlace> places = new ArrayList<>();
-    if (GpxPoints.isXml(bytes)) {
-      for (GpxPoints.Named each : GpxPoints.read(bytes, POINTS_MAX)) {
-        places.add(
-            atLine(
-                each.line(),
-                () -> ListedPlace.point(each.name(), each.position(), PointSource.FILE, now)));
-      }
-    } else {
-      for (PointTable.Row row : PointTable.read(bytes)) {
-        places.add(atLine(row.line(), () -> toPlace(row, now)));
-      }
-    }
-    if (places.isEmpty()) {
-      throw new BadInput("points.empty-file");
-    }
-    return places;
-  }
-
-  private static ListedPlace toPlace(PointTable.Row row, Instant now) {
-    if (row.isStretch()) {
-      return ListedPlace.stretch(row.name(), row.text(), InputReader.at(0), PointSource.FILE, now);
-    }
-    Position position = TypedPosition.position(row.text());
-    return ListedPlace.point(row.name(), position, PointSource.FILE, now);
-  }
-
-  private static ListedPlace atLine(int line, Supplier<ListedPlace> reader) {
-    try {
-      return reader.get();
-    } catch (BadInput e) {
-      throw new BadInput("points.at-line", line, e.sentence());
-    }
   }
 }

@@ -340,7 +340,10 @@ class ImportTest {
   void importIsIndependentOfCharsetAndCorruptFileGivesImportError(String name) throws IOException {
     String text = readSampleFile(name) + "\n";
     for (String charset : List.of("UTF-16", "UTF-16LE", "windows-1252")) {
-      assertThat(importItems(text.replace("\n", "\r\n").getBytes(Charset.forName(charset))))
+      assertThat(
+              importItems(
+                  text.replace("\n", "\r\n").getBytes(Charset.forName(charset)),
+                  "encoding=" + charset))
           .usingRecursiveFieldByFieldElementComparatorOnFields("key", "line", "label", "outlines")
           .isEqualTo(importItems("\ufeff" + text));
     }
@@ -354,7 +357,7 @@ class ImportTest {
                 bytes[(int) chance.between(0, bytes.length - 1)];
           }
           try {
-            assertThat(importItems(bytes)).isNotEmpty();
+            assertThat(importItems(bytes, "encoding=windows-1252")).isNotEmpty();
           } catch (BadInput e) {
             assertThat(e.sentence().key()).startsWith("import.");
           }

@@ -94,7 +94,7 @@ class OwnPointsTest {
   }
 
   private static Reply load(String file, boolean replace) {
-    return line.north().submit(new PointRequest.Load(file.getBytes(UTF_8), replace));
+    return line.north().submit(new PointRequest.Load(file.getBytes(UTF_8), replace, null));
   }
 
   private static List<String> listed(String find) {
@@ -238,7 +238,7 @@ class OwnPointsTest {
   }
 
   @Test
-  void fileIsLoadedWholeOrNotAtAll() {
+  void unusableRowIsNamedAndDoesNotHoldUpTheOthers() {
     assertSucceeded(
         load("Points of 2027\n\nIdent;Name;Lat;N/S;Lon;E/W\nFILEA;A, b;34,5;S;58,25;W\n", false));
     assertSucceeded(load("<gpx><wpt lat='47.5' lon='8.5'><name>FILEB</name></wpt></gpx>", false));
@@ -249,10 +249,10 @@ class OwnPointsTest {
         List.of("FILED,95,8", "FILED,0,0", "FILED,47,5,8,5", "FILED,,", "47N008E,47,8")) {
       assertThat(load("name,lat,lon\nFILEC,47,8\n" + row, false).sentence().toString())
           .as(row)
-          .startsWith("Line 3");
+          .contains("saved: 1.", "left out: 1. Line 3 (" + row.split(",", 2)[0] + "): ");
     }
-    assertThat(load("name,lat,min,lon,min\nFILEC,47,30,8,30", false).done()).isFalse();
-    assertThat(listed("FILEC")).isEmpty();
+    assertThat(load("name,lat,x1,lon,x2\nFILEC,46,30,8,30", true).done()).isFalse();
+    assertThat(listed("FILE")).hasSize(4).contains("FILEC=47.0 N 008.0 E");
   }
 
   @Test
@@ -263,16 +263,17 @@ class OwnPointsTest {
           IntStream.range(0, PointApi.POINTS_MAX)
               .mapToObj(i -> "P%d,%d.%03d,8.5,\n".formatted(i, 30 + i / 1_000, i % 1_000))
               .collect(Collectors.joining("", "name,lat,lon,via\nP1 G5 P2,,,DCT\n", ""));
-      assertSucceeded(own.north().submit(new PointRequest.Load(file.getBytes(UTF_8), null)));
+      assertSucceeded(own.north().submit(new PointRequest.Load(file.getBytes(UTF_8), null, null)));
       assertThat(own.north().submit(new PointRequest.Save("MORE", "47N 8E")).sentence().key())
           .isEqualTo("points.full");
       assertSucceeded(
-          own.south().submit(new PointRequest.Load(own.north().points().exportPoints(), null)));
-      assertThat(own.south().points().listedPoints("", 0, 30_000).points())
+          own.south()
+              .submit(new PointRequest.Load(own.north().points().exportPoints(), null, null)));
+      assertThat(own.south().points().listedPoints("", 0, 50_000).points())
           .map(ListedPoint::text)
           .hasSize(PointApi.POINTS_MAX + 1)
           .isEqualTo(
-              own.north().points().listedPoints("", 0, 30_000).points().stream()
+              own.north().points().listedPoints("", 0, 50_000).points().stream()
                   .map(ListedPoint::text)
                   .toList());
 

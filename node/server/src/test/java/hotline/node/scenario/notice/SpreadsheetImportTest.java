@@ -103,6 +103,34 @@ class SpreadsheetImportTest {
   }
 
   @Test
+  void deletedRowIsMissingAlthoughOtherRowsCannotBeDeclared(@TempDir Path folder) throws Exception {
+    String headings = "call sign,category,date,start (UTC),end (UTC),from,to,level\n";
+    String row = "%s,transit,DAY,%s:00,%<s:20,47.3N 8E,47.3N 9E,FL200\n";
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      declare(
+          line,
+          review(
+              line,
+              headings
+                  + row.formatted("A1", "07")
+                  + row.formatted("A1", "08")
+                  + row.formatted("B2", "09")));
+
+      ImportReview next =
+          review(
+              line,
+              headings
+                  + (row.formatted("A1", "08") + row.formatted("C3", "10"))
+                      .replace("FL200", "high"));
+
+      assertThat(next.items())
+          .filteredOn(item -> requireNonNull(item.row()).change() == MISSING)
+          .map(item -> item.label() + " " + String.valueOf(item.from()).substring(11, 13))
+          .containsExactlyInAnyOrder("A1 07", "B2 09");
+    }
+  }
+
+  @Test
   void importStaysBroadWhenItsSheetGainsOrLosesAColumn(@TempDir Path folder) throws Exception {
     String sheet =
         """

@@ -161,6 +161,15 @@ class WholePlanImportTest {
           filed.remark.time   | HOLD 30 MIN
           filed.remark.time   | DELAY 0+30 AT THE LAST POINT
           filed.remark.time   | ETA 0820
+          filed.remark.time   | ALL TIMES LOCAL
+          filed.remark.time   | TIMES IN CET
+          filed.remark.time   | ВРЕМЯ МЕСТНОЕ
+          filed.remark.cancelled | FLIGHT CANCELLED
+          filed.remark.cancelled | РЕЙС ОТМЕНЕН
+          filed.remark.landing   | TOUCH AND GO AT LSZG
+          filed.remark.landing   | LSZG T/G
+          filed.remark.name   | PHOTO WORK OVER GRENCHEN
+          ticked              | WILL CANCEL IFR IN VMC FUEL TEST AT LSMP ALTN/LSZG
           """)
   void remarkUnticksAPlanOnlyIfItMayContradictIt(String expected, String remark) {
     ImportReview review =
@@ -188,6 +197,21 @@ class WholePlanImportTest {
     String plan = load("ordinary-remark.txt");
     assertThat(describe(review(plan + "\n" + text))).startsWith(expected + " filed.");
     assertThat(describe(review(text + "\n" + plan))).startsWith("filed.").endsWith(" " + expected);
+  }
+
+  @Test
+  void localTimeBesideThePlansConcernsAllOfThem() {
+    String plan = load("ordinary-remark.txt");
+    assertThat(describe(review("All times local\n" + plan + "\n" + plan.replace("HAWK1", "HAWK2"))))
+        .isEqualTo("filed.other.text filed.contradicted filed.contradicted");
+  }
+
+  @Test
+  void planInCyrillicLettersIsRefusedWithItsCause() {
+    String plan = load("ordinary-remark.txt");
+    assertThatThrownBy(() -> review(plan.replace("FPL", "ФПЛ"))).hasMessageContaining("Cyrillic");
+    assertThat(review(plan.replace("LSMP", "УУДД")).items().getFirst().faults().toString())
+        .contains("Cyrillic");
   }
 
   @Test

@@ -1,7 +1,6 @@
 package hotline.node.watch.feed;
 
 import hotline.node.base.CloseStack;
-import hotline.text.BadInput;
 import hotline.text.TextDecoder;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.pcap.Capture;
@@ -10,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
@@ -257,8 +257,8 @@ public final class RecordingFile implements Closeable {
   }
 
   /**
-   * Returns the file's lines, detecting the text encoding. A line longer than any decoder accepts
-   * is truncated.
+   * Returns the file's lines, of which only the ASCII characters matter. A line longer than any
+   * decoder accepts is truncated.
    */
   public Iterator<String> lines() {
     return lines(CsvColumns.LINE_LIMIT);
@@ -275,7 +275,8 @@ public final class RecordingFile implements Closeable {
   }
 
   private final class LineIterator implements Iterator<String> {
-    private final TextDecoder decoder = TextDecoder.lenient(name);
+    private final char[] chunk = new char[CHUNK_BYTES];
+    private @Nullable Reader text;
     private final Deque<String> completeLines = new ArrayDeque<>();
     private String partialLine = "";
     private boolean isAtEnd;
@@ -300,12 +301,13 @@ public final class RecordingFile implements Closeable {
     }
 
     private String readNextText() {
-      byte[] chunk = readBytes(CHUNK_BYTES);
-      isAtEnd = chunk.length == 0;
       try {
-        return isAtEnd ? decoder.finish() : decoder.decodeNext(chunk, 0, chunk.length);
-      } catch (BadInput e) {
-        throw new UncheckedIOException(new FeedException(e.sentence()));
+        text = text == null ? TextDecoder.openReplacing(contents()) : text;
+        int count = text.read(chunk);
+        isAtEnd = count < 0;
+        return isAtEnd ? "" : new String(chunk, 0, count);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
 

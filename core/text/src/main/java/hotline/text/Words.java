@@ -1,4 +1,4 @@
-package hotline.spreadsheet.layout;
+package hotline.text;
 
 import java.text.Normalizer;
 import java.util.List;

@@ -1,0 +1,134 @@
+package hotline.spreadsheet.points;
+
+import static hotline.airspace.table.TableSample.cell;
+
+import hotline.airspace.Position;
+import hotline.airspace.table.PointRow;
+import hotline.airspace.table.PositionColumns;
+import hotline.airspace.table.TableSample;
+import hotline.text.BadInput;
+import hotline.text.Sentence;
+import hotline.text.Words;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The columns of a list of points. Instances are immutable. */
+final class ListLayout {
+  private static final int COLUMNS_MAX = 500;
+  private static final String KIND = "(point|waypoint|wpt?|fix|nav|site|place|location) ?";
+
+  /** The headings of the name, best first. Beside an identifier, a name is only a description. */
+  private static final List<Pattern> NAME_HEADINGS =
+      Stream.of(
+              "(" + KIND + ")?(ident(ifier)?|designator)|code|код|kod",
+              "("
+                  + KIND
+                  + ")?name|title|(название|наименование|имя)( точки)?|(nokta )?adi?|isim|اسم( نقطه)?",
+              "point|waypoint|wpt|fix|site|place|label|точка|nokta|نقطه")
+          .map(Pattern::compile)
+          .toList();
+
+  /** A number would be a poor name for a row whose real name is missing. */
+  private static final Pattern ID_HEADING = Pattern.compile("(" + KIND + ")?id");
+
+  private static final Pattern LOCATION_HEADING = Pattern.compile("location");
+  private static final Pattern VIA_HEADING = Pattern.compile("via");
+  private static final Pattern LETTERED = Pattern.compile("[\\d.]+[NSEW]");
+
+  /** Stands for a table whose headings differ from those of the first. No row of it is read. */
+  static final ListLayout OTHER_TABLE = new ListLayout(0, List.of(), -1, null);
+
+  private final int width;
+  private final List<Integer> names;
+  private final int via;
+  private final @Nullable PositionColumns positions;
+
+  private ListLayout(int width, List<Integer> names, int via, @Nullable PositionColumns positions) {
+    this.width = width;
+    this.names = names;
+    this.via = via;
+    this.positions = positions;
+  }
+
+  /**
+   * Returns the layout, or empty if a row does not have the headings of a list.
+   *
+   * @param below the rows that follow it
+   */
+  static Optional<ListLayout> of(List<String> headings, List<List<String>> below) {
+    if (headings.size() < 2
+        || headings.size() > COLUMNS_MAX
+        || !(PositionColumns.areNamedIn(headings)
+            || headings.stream().anyMatch("via"::equalsIgnoreCase))) {
+      return Optional.empty();
+    }
+    TableSample table = TableSample.of(headings, below);
+    List<Integer> usual =
+        NAME_HEADINGS.stream().flatMap(it -> columnOf(table, it).stream()).toList();
+    PositionColumns positions =
+        PositionColumns.find(table, column -> !usual.contains(column)).orElse(null);
+    List<Integer> names =
+        !usual.isEmpty()
+            ? usual
+            : Stream.of(ID_HEADING, LOCATION_HEADING)
+                .flatMap(it -> columnOf(table, it).stream())
+                .filter(column -> positions == null || !positions.readsWhole(column))
+                .limit(1)
+                .toList();
+    int via = columnOf(table, VIA_HEADING).orElse(-1);
+    return names.isEmpty() || (positions == null && via < 0)
+        ? Optional.empty()
+        : Optional.of(new ListLayout(table.width(), names, via, positions));
+  }
+
+  private static Optional<Integer> columnOf(TableSample table, Pattern heading) {
+    return IntStream.range(0, table.width())
+        .filter(it -> heading.matcher(String.join(" ", Words.split(table.heading(it)))).matches())
+        .boxed()
+        .findFirst();
+  }
+
+  /** Returns the names that a row gives, best first. */
+  List<String> namesIn(List<String> cells) {
+    return names.stream().map(column -> cell(cells, column)).filter(it -> !it.isEmpty()).toList();
+  }
+
+  boolean isPoint(List<String> cells) {
+    return read(0, "", cells).position() != null;
+  }
+
+  PointRow read(int line, String name, List<String> cells) {
+    if (names.isEmpty()) {
+      return PointRow.unusable(line, name, Sentence.of("points.other-table"));
+    }
+    try {
+      Optional<Position> position = positions == null ? Optional.empty() : positions.read(cells);
+      String bends = cell(cells, via);
+      if (position.isPresent() == !bends.isEmpty()) {
+        throw new BadInput(
+            bends.isEmpty() ? "track-file.no-position" : "points.position-and-bends");
+      }
+      if (mayBeShifted(cells)) {
+        return PointRow.unusable(line, name, Sentence.of("points.extra-cells"));
+      }
+      return new PointRow(line, name, position.orElse(null), bends, null);
+    } catch (BadInput e) {
+      return PointRow.unusable(line, name, e.sentence());
+    }
+  }
+
+  /**
+   * Returns whether a separator within a name or a number may have moved the coordinates. Those
+   * with the letters of their hemispheres cannot be mistaken, and SeeYou often has further cells.
+   */
+  private boolean mayBeShifted(List<String> cells) {
+    List<Integer> degrees = positions == null ? List.of() : positions.degreeColumns();
+    return cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())
+        && (degrees.isEmpty()
+            || !degrees.stream().allMatch(it -> LETTERED.matcher(cell(cells, it)).matches()));
+  }
+}
