@@ -25,6 +25,11 @@ class ReadingPathsTest {
   private static final Pattern PATH_ENTRY_PATTERN =
       Pattern.compile("(?m)^\\d+\\. \\[[^]]+]\\(([^)]+)\\)");
 
+  private static final Pattern LINK_PATTERN = Pattern.compile("]\\(([^)]+)\\)");
+
+  /** The card summarises the officer's job, which has the examples. */
+  private static final String CARD = "docs/guide/card.md";
+
   /** Matches a picture, a block of commands or settings, or the wording of a worked example. */
   private static final Pattern EXAMPLE_PATTERN =
       Pattern.compile("(?m)^!\\[|^```|^    \\S|For example|HAWK\\d|RLF\\d|VIPER\\d");
@@ -83,27 +88,28 @@ class ReadingPathsTest {
   @Test
   void readmeAndPathsKeepTheirLimits() {
     assertThat(countWords(List.of("README.md"))).as("README").isLessThanOrEqualTo(700);
-    assertThat(countWords(pagesOf(OFFICER))).as(OFFICER).isLessThanOrEqualTo(13_000);
-    assertThat(countWords(pagesOf(ADMINISTRATOR))).as(ADMINISTRATOR).isLessThanOrEqualTo(9_500);
+    assertThat(countWords(pagesOf(OFFICER, PATH_ENTRY_PATTERN))).as(OFFICER).isLessThanOrEqualTo(4_200);
+    assertThat(countWords(pagesOf(ADMINISTRATOR, PATH_ENTRY_PATTERN))).as(ADMINISTRATOR).isLessThanOrEqualTo(9_500);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {OFFICER, ADMINISTRATOR})
   void everyPageHasAnExampleOrAPicture(String path) {
-    assertThat(pagesOf(path))
+    assertThat(pagesOf(path, LINK_PATTERN))
+        .filteredOn(page -> !page.equals(CARD))
         .filteredOn(page -> !EXAMPLE_PATTERN.matcher(DocsTest.readPage(page)).find())
         .isEmpty();
   }
 
   @GateTest
   @Test
-  void officersPathNamesOnlyControlsThatExist() {
+  void officersPagesNameOnlyControlsThatExist() {
     List<String> texts =
         Language.ENGLISH.keys().stream()
             .map(key -> Language.ENGLISH.text(key).replaceFirst(" ?…$", ""))
             .toList();
     List<String> controls =
-        pagesOf(OFFICER).stream()
+        pagesOf(OFFICER, LINK_PATTERN).stream()
             .flatMap(page -> CONTROL_PATTERN.matcher(DocsTest.readPage(page)).results())
             .map(each -> each.group(1))
             .distinct()
@@ -145,12 +151,13 @@ class ReadingPathsTest {
             .collect(Collectors.joining("[^|\\n]{1,40}")));
   }
 
-  private static List<String> pagesOf(String path) {
+  /** Returns the pages that the links of one kind name in a path's section of the index. */
+  private static List<String> pagesOf(String path, Pattern link) {
     String index = DocsTest.readPage("docs/README.md");
     assertThat(index).contains("\n## " + path + "\n");
     String section = index.split("\n## " + path + "\n", 2)[1].split("\n## ", 2)[0];
     List<String> pages =
-        PATH_ENTRY_PATTERN.matcher(section).results().map(each -> "docs/" + each.group(1)).toList();
+        link.matcher(section).results().map(each -> "docs/" + each.group(1)).toList();
     assertThat(pages).isNotEmpty();
     return pages;
   }
