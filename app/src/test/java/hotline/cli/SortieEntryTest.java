@@ -226,7 +226,7 @@ class SortieEntryTest {
   }
 
   @Test
-  void readyGivesTheLevelsOfAConflictAtTheBaseFromTheGround() {
+  void readyShowsGndAsTheFloorOfAConflictAtTheBase() {
     southDeclares("5 NM around 46.5N 6.3E", "GND", "FL100", 2);
     declare(
         "/notices/new",

@@ -60,7 +60,10 @@ public final class AllocationCheck {
           .toList();
     }
 
-    /** Returns whether a change takes the leg into the levels of a share, or a stay further in. */
+    /**
+     * Returns whether a change of level leaves this leg wholly in a share's levels, or makes it
+     * overlap them for the first time. For a stay, any increase of the overlap counts.
+     */
     boolean entersAfter(Share share, long feet) {
       long before = overlapFeetAfter(share, 0);
       return isWithinAfter(List.of(share), feet)

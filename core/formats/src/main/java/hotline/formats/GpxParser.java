@@ -58,7 +58,10 @@ final class GpxParser {
           line, element, List.copyOf(points), segmentCount, List.copyOf(levels), fault);
     }
 
-    /** Notes a height. Of a great many, the first and the highest are enough for a comparison. */
+    /**
+     * Adds a level that the file states. Once the list is full, a level that is higher than all
+     * before it replaces the last entry, and any other level is dropped.
+     */
     void addLevel(List<Double> feet, boolean isRemark) {
       double top = Collections.min(feet);
       if (levels.size() >= LEVELS_MAX && top > highestFeet) {

@@ -47,8 +47,8 @@ public record NominalBand(double floorFeet, double ceilingFeet) {
     return ceilingFeet + TOLERANCE_FEET < feet;
   }
 
-  /** Returns a warning for each base that lies above the leg which leaves or reaches it. */
-  public static List<Sentence> checkBases(EnteredFlight sortie, InputReader input) {
+  /** Returns a warning for each base whose elevation is above the leg that leaves or reaches it. */
+  public static List<Sentence> warnOfLegsBelowTheirBase(EnteredFlight sortie, InputReader input) {
     List<SortieText.Row> rows = SortieText.parse(List.of(sortie.where())).rows();
     List<Sentence> warnings = new ArrayList<>();
     for (int i = 0; i < rows.size(); i++) {

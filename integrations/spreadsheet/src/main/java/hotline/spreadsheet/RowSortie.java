@@ -73,7 +73,7 @@ final class RowSortie {
                         end.map(Instant::toString).orElse(null),
                         null)));
     sortie.ifPresent(each ->
-        NominalBand.checkBases(each, cells.input).forEach(warning -> cells.warn(field, warning)));
+        NominalBand.warnOfLegsBelowTheirBase(each, cells.input).forEach(warning -> cells.warn(field, warning)));
     return sortie;
   }
 

@@ -30,8 +30,8 @@ record ConflictDeadline(
     /** A flight is about to take off, long before the conflict. */
     TAKE_OFF,
     /**
-     * The conflict is about to begin, or will be by the time of an imminent take-off, which then
-     * needs no sound of its own.
+     * The conflict begins soon, or soon after an imminent take-off. In the second case, one sound
+     * announces both the take-off and the conflict.
      */
     START
   }
@@ -58,10 +58,11 @@ record ConflictDeadline(
   static ConflictDeadline of(Conflict conflict, Map<String, Instant> takeOffs, Instant now) {
     Instant start = conflict.nextMeeting(now).start();
     boolean isSoon = TodoSection.isImminent(start, now);
-    // Two flights that are still being compared, as after every amendment, usually prove clear.
-    boolean isFound = conflict.certainty() == Certainty.EXACT || conflict.messageId() != null;
-    Instant ours = isFound ? takeOffs.get(conflict.ownEntity()) : null;
-    Instant theirs = isFound ? takeOffs.get(conflict.otherEntity()) : null;
+    // A take-off counts only once the conflict is confirmed. After every amendment, the nodes
+    // compare the two flights again, and such a possible conflict usually proves to be none.
+    boolean isConfirmed = conflict.certainty() == Certainty.EXACT || conflict.messageId() != null;
+    Instant ours = isConfirmed ? takeOffs.get(conflict.ownEntity()) : null;
+    Instant theirs = isConfirmed ? takeOffs.get(conflict.otherEntity()) : null;
     List<Instant> takeOffsBefore =
         Stream.concat(Stream.ofNullable(ours), Stream.ofNullable(theirs))
             .filter(start::isAfter)
@@ -76,8 +77,8 @@ record ConflictDeadline(
     Urgency urgency =
         isSoon || TodoSection.isImminent(start, takeOff) ? Urgency.START : Urgency.TAKE_OFF;
     boolean needsThisRoom = isSoon || ours != null || ConflictItems.isForThisParty(conflict);
-    // A time that has passed counts up, so it gives way to an imminent one. Our own late flight may
-    // leave at any moment, and gives way only to the conflict itself.
+    // The next future event is shown in preference to an overdue take-off. If the overdue flight is
+    // ours, it may leave at any moment, so only the start of the conflict takes its place.
     boolean isOursLate = takeOff.equals(ours) && !takeOff.isAfter(now);
     Instant next =
         Stream.concat(

@@ -61,8 +61,9 @@ final class ConflictItems {
   }
 
   /**
-   * Returns whether a conflict is listed. An arrangement is also made for aircraft that are late,
-   * so it and its news stay until its own period ends. No proposal can be agreed after that.
+   * Returns whether a conflict is listed. It normally leaves the list when its overlap ends. The
+   * period of an arrangement lasts longer, to allow for late aircraft, so a conflict that is
+   * arranged or has news about an arrangement stays until that period ends.
    */
   private static boolean isListed(Conflict conflict, Instant now) {
     return conflict.overlapEnd().isAfter(now)

@@ -81,7 +81,7 @@ class ArrangedDeliveryScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void unconfirmedReminderSoundsAtTheProposersTakeOff() {
+  void proposingRoomIsRemindedAtTakeOffIfItsPilotWasNotTold() {
     declareBoth(BLOCK, BLOCK);
     String id = propose(levels("FL160", "FL150"));
     scene.south.submits(new MessageRequest.Answer(id, AnswerWord.AFFIRM, null));
@@ -94,7 +94,7 @@ class ArrangedDeliveryScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void unconfirmedReminderSoundsAtTheTakeOffOfTheRoomThatAgreed() {
+  void agreeingRoomIsRemindedAtTakeOffIfItsPilotWasNotTold() {
     declareBoth(BLOCK.from(300), BLOCK.from(300));
     arrangeLevels();
     scene.playUntil(300);

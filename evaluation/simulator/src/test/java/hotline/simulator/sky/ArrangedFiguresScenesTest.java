@@ -34,7 +34,7 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
   void flightLevelsDoNotDivideNarrowBlocksAboveSeaLevel() {
     declareBoth(amsl("HAWK1", 5_000, 6_000), amsl("ORLAN1", 5_000, 6_000));
 
-    assertThat(scene.north.api().submit(levels("FL080", "FL070")).done()).isFalse();
+    assertRefused(levels("FL080", "FL070"), "arrangement.refused.own");
   }
 
   @Test
@@ -94,7 +94,7 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
     launchBoth();
     scene.playUntil(200);
 
-    assertThat(scene.north.api().submit(times(60, 120)).done()).isFalse();
+    assertRefused(times(60, 120), "arrangement.refused.past");
   }
 
   @Test
@@ -104,7 +104,7 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
     activate(scene.north, hawk);
     scene.playUntil(200);
 
-    assertThat(scene.north.api().submit(times(60, 120)).done()).isFalse();
+    assertRefused(times(60, 120), "arrangement.refused.past");
   }
 
   @Test
@@ -141,7 +141,7 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
     arrange(times(600, 660));
     orlan = declare(scene.south, block("ORLAN2", BLOCK.from(60)));
 
-    assertThat(scene.north.api().submit(times(1_500, 1_440)).done()).isFalse();
+    assertRefused(times(1_500, 1_440), "arrangement.refused.contradicts");
   }
 
   @Test
@@ -150,7 +150,13 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
         block("HAWK1", BLOCK).toBuilder().members(List.of("HAWK2")).build(),
         block("ORLAN1", BLOCK));
 
-    assertThat(scene.north.api().submit(words("HAWK2 stays west.")).done()).isFalse();
+    assertRefused(words("HAWK2 stays west."), "arrangement.refused.call-sign");
+  }
+
+  private void assertRefused(ArrangementRequest.Propose proposal, String reasonKey) {
+    var reply = scene.north.api().submit(proposal);
+    assertThat(reply.done()).isFalse();
+    assertThat(reply.sentence().key()).as("%s", reply.sentence()).isEqualTo(reasonKey);
   }
 
   private NoticeRequest.Declare amsl(String label, int floorFt, int ceilingFt) {

@@ -204,7 +204,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void firstAircraftOfACrossingThatIsLateSounds() {
+  void delaySoundsIfOurAircraftWasToCrossFirst() {
     // HAWK1 should pass the origin at 240 s, but will pass it at 390 s, behind ORLAN1.
     var _ = scene.reaching("HAWK1", 0, 0, 390, each -> each.flies(0, 300, 15_000));
     declareBoth(crossing("HAWK1", true, 0), crossing("ORLAN1", false, 100));
@@ -216,7 +216,7 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void firstAircraftOfACrossingThatSlowsDownSounds() {
+  void slowingDownSoundsIfOurAircraftWasToCrossFirst() {
     var _ = scene.aircraft("HAWK1", 0, -20).flies(0, 300, 15_000).at(30).speedTo(130);
     declareBoth(crossing("HAWK1", true, 0), crossing("ORLAN1", false, 90));
     activate(scene.north, hawk);

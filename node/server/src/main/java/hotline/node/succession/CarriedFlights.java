@@ -39,7 +39,10 @@ final class CarriedFlights {
   /** The maximum number of times that a flight is declared without appearing in the record. */
   private static final int ATTEMPTS_MAX = 3;
 
-  /** Begins the codes that note a loss, which continue with a kind, a space and a flight's id. */
+  /**
+   * The prefix of a progress code that records the loss of a flight's private data. The kind of
+   * data, a space and the flight's id follow it.
+   */
   private static final String LOST_PREFIX = "lost ";
 
   private final LineApi api;

@@ -32,7 +32,7 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
   /** The part of a flight that is kept on the axis where the whole does not fit. */
   private static final Duration BEGINNING = Duration.ofMinutes(45);
 
-  /** The part of the selected flight for which the axis leaves the earlier rows behind. */
+  /** The axis scrolls until this much of the selected flight is visible. */
   private static final Duration SELECTED_SHOWN = Duration.ofHours(2);
 
   /** The axis moves in these steps, so that the bars stand still between updates of a page. */

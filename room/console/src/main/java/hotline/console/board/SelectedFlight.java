@@ -45,7 +45,7 @@ import java.util.stream.Stream;
 public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlook outlook) {
   private static final SuggestedMove NO_MOVE = new SuggestedMove(0, 0);
 
-  /** The strip offers a take-off at this interval, and names the time of every third. */
+  /** The interval between the take-off times on offer. Every third of them has a label. */
   private static final long STEP_SECONDS = 300;
 
   /** The vertical buffers above and below a level leg add at most this much to its volume. */

@@ -49,7 +49,7 @@ public final class ImportTable {
     }
   }
 
-  /** What some ticks would send: exact and broad flights, and ends of declared flights. */
+  /** The numbers of ticked rows that declare an exact flight, declare a broad one, or end one. */
   public record Counts(int exact, int broad, int ends) {
     public static Counts of(List<ImportRow> rows) {
       FlightCounts flights = ImportItem.countFlights(rows.stream().map(ImportRow::item).toList());

@@ -20,7 +20,7 @@ class FormResultTest {
   }
 
   @Test
-  void searchWithoutAResultIsNotHeadedAsARefusal() {
+  void headingDistinguishesAnUnsuccessfulSearchFromARefusal() {
     assertThat(FormResult.refused(RefusalCodes.NO_SHIFT, "None.").heading())
         .hasToString("No move found");
     assertThat(FormResult.refused(RefusalCodes.NOT_KNOWN, "No answer.").heading())

@@ -125,7 +125,7 @@ public final class TakeOffList implements TakeOffApi {
   }
 
   /** Removes an answer that only says that the flight is being checked. */
-  public void removeIfChecking(NoticeRef flight) {
+  public void removeUnfinishedCheck(NoticeRef flight) {
     if (recent(flight).filter(each -> each.answer.result() == TakeOffResult.CHECKING).isPresent()) {
       removeAnswer(flight);
     }

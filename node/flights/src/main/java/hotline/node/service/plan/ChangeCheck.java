@@ -175,9 +175,9 @@ final class ChangeCheck {
         .toList();
   }
 
-  /** Says that an option changes the flight alone, if it is meant to meet another. */
-  Sentence describeSeparation() {
-    return MoveCautions.describeSeparation(
+  /** Returns the caution that a change may make the flight miss an intended meeting, if any. */
+  Sentence warnOfMissedRendezvous() {
+    return MoveCautions.warnOfMissedRendezvous(
         flight.ref(),
         node
             .traffic()

@@ -130,7 +130,7 @@ public final class ChangeService {
       cautions.add(Sentence.of("as-flown.arrangement"));
     }
     cautions.addAll(node.dangers().cautionsFor(check.declaredOn(now), terms));
-    cautions.add(check.describeSeparation());
+    cautions.add(check.warnOfMissedRendezvous());
     List<TakeOffOption> options = new ArrayList<>();
     if (later != null) {
       Sentence words = Sentence.of("change.do.wait", TakeOffAnswers.minuteOf(later.atUs()));

@@ -53,7 +53,7 @@ final class MoveCautions {
           .filter(each -> each.kind() != Kind.OWN_FLIGHT)
           .forEach(remaining::add);
       cautions.add(
-          describeSeparation(
+          warnOfMissedRendezvous(
               ref,
               findings.present().stream()
                   .filter(it ->
@@ -117,8 +117,11 @@ final class MoveCautions {
     return node.traffic().nameOf(KnownTraffic.Source.of(node.context().party(), flight));
   }
 
-  /** Says that a flight moves without those that it is meant to meet, if its findings have any. */
-  static Sentence describeSeparation(
+  /**
+   * Returns the caution that a flight moves without the flights that it is meant to meet, or an
+   * empty sentence if its findings include no intended meeting.
+   */
+  static Sentence warnOfMissedRendezvous(
       NoticeRef flight, Stream<Finding> findings, TrafficSurvey.Factory node) {
     List<Sentence> partners =
         findings

@@ -99,7 +99,11 @@ final class MoveSearches {
         .findingsAfter(0);
   }
 
-  /** Returns the moves that also end the conflicts that the record does not show. */
+  /**
+   * Returns the moves that resolve the flight's recorded conflicts, and also those with this
+   * party's own flights and those that arise from a delay. The result is empty if there is no such
+   * move.
+   */
   private Optional<FlightAdvisor.FoundMoves> findPartingMoves(Notice notice) {
     try {
       return Optional.of(

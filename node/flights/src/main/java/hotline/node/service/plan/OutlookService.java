@@ -166,7 +166,7 @@ public final class OutlookService implements OutlookApi {
                 move.equals(Displacement.NONE)
                     ? List.<Sentence>of()
                     : List.of(
-                        MoveCautions.describeSeparation(
+                        MoveCautions.warnOfMissedRendezvous(
                             flight.ref(), prospects.presentFindings(), node)),
                 MoveCautions.describeMeetings(
                     Map.of(flight.ref(), flight.flown().with(moved)), prospects.traffic(), node),
@@ -199,7 +199,7 @@ public final class OutlookService implements OutlookApi {
     FlightAirspace moved = all.after(move).orElseThrow();
     return !flight.awaitsPermission()
         && findRefusal(notice, flight, move, moved, terms).isEmpty()
-        && MoveCautions.describeSeparation(flight.ref(), all.presentFindings(), node).isEmpty()
+        && MoveCautions.warnOfMissedRendezvous(flight.ref(), all.presentFindings(), node).isEmpty()
         && (move.us() == 0 || !isLinked(flight))
         && (move.feet() == 0
             || (Planner.endsAtCruisingLevels(problemOf(flight, terms), flight.ref(), move)

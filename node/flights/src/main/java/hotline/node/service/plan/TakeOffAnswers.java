@@ -152,7 +152,7 @@ final class TakeOffAnswers {
           cautions.addAll(survey.describeNewPlaces(option));
         }
         cautions.addAll(cautionsFor(survey, check, each));
-        cautions.add(survey.describeSeparation(option));
+        cautions.add(survey.warnOfMissedRendezvous(option));
         options.add(
             new TakeOffOption(
                 each.choice(),

@@ -203,7 +203,7 @@ public final class TakeOffService implements Closeable {
     } catch (RefusedException refused) {
       return refused.reply();
     } finally {
-      list.removeIfChecking(earlier);
+      list.removeUnfinishedCheck(earlier);
       list.setActivating(earlier.entity(), false);
     }
   }

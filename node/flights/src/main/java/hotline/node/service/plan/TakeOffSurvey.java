@@ -225,12 +225,12 @@ final class TakeOffSurvey {
     return node.dangers().cautionsFor(retimed.flown(), terms);
   }
 
-  /** Says that an option separates the flight from those that it is meant to meet, if it does. */
-  Sentence describeSeparation(Departure.Option option) {
+  /** Returns the caution that an option moves the flight away from an intended meeting, if any. */
+  Sentence warnOfMissedRendezvous(Departure.Option option) {
     FlownFlight planned = stored.flown();
     return option.feet() == 0 && option.takeOffUs() == departure.plannedUs()
         ? Sentence.EMPTY
-        : MoveCautions.describeSeparation(
+        : MoveCautions.warnOfMissedRendezvous(
             planned.ref(),
             survey
                 .traffic()

@@ -76,7 +76,10 @@ final class PlanTiming {
     }
   }
 
-  /** Returns the point of an estimate, or -1. Of several passes, it is the nearest in time. */
+  /**
+   * Returns the index of the route point to which an estimate refers, or -1 if there is none. If
+   * the route passes that point several times, the pass that is nearest in time is chosen.
+   */
   private int findPoint(Estimate estimate, int from, int to) {
     Position position = estimate.position();
     return IntStream.range(from, to)

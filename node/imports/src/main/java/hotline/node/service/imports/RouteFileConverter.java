@@ -128,7 +128,7 @@ final class RouteFileConverter {
                     List.of(draft.text), null, null, null, draft.takeOff.toString(), null, null));
     var origin = new Position(sortie.routeLatLng().get(0), sortie.routeLatLng().get(1));
     line.distanceWarning().apply(new Circle(origin, 1)).ifPresent(draft.notes::add);
-    draft.warnings.addAll(NominalBand.checkBases(sortie, line.input()));
+    draft.warnings.addAll(NominalBand.warnOfLegsBelowTheirBase(sortie, line.input()));
     return sortie;
   }
 

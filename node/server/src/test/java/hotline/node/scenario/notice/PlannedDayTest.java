@@ -129,6 +129,7 @@ class PlannedDayTest {
     assertThat(100 * (first - afterDefault) / first).isGreaterThanOrEqualTo(30);
     assertThat(100 * (first - afterSecond) / first).isGreaterThanOrEqualTo(85);
     assertThat(100 * withinLimits / answers.size()).isGreaterThanOrEqualTo(40);
+    assertThat(100 * withOption / answers.size()).isGreaterThanOrEqualTo(70);
   }
 
   /** The runs differ in the IDs of the flights, and in the party that plans first. */
