@@ -88,8 +88,12 @@ class ReadingPathsTest {
   @Test
   void readmeAndPathsKeepTheirLimits() {
     assertThat(countWords(List.of("README.md"))).as("README").isLessThanOrEqualTo(700);
-    assertThat(countWords(pagesOf(OFFICER, PATH_ENTRY_PATTERN))).as(OFFICER).isLessThanOrEqualTo(4_200);
-    assertThat(countWords(pagesOf(ADMINISTRATOR, PATH_ENTRY_PATTERN))).as(ADMINISTRATOR).isLessThanOrEqualTo(9_500);
+    assertThat(countWords(pagesOf(OFFICER, PATH_ENTRY_PATTERN)))
+        .as(OFFICER)
+        .isLessThanOrEqualTo(4_200);
+    assertThat(countWords(pagesOf(ADMINISTRATOR, PATH_ENTRY_PATTERN)))
+        .as(ADMINISTRATOR)
+        .isLessThanOrEqualTo(9_500);
   }
 
   @ParameterizedTest

@@ -73,7 +73,8 @@ final class RowSortie {
                         end.map(Instant::toString).orElse(null),
                         null)));
     sortie.ifPresent(each ->
-        NominalBand.warnOfLegsBelowTheirBase(each, cells.input).forEach(warning -> cells.warn(field, warning)));
+        NominalBand.warnOfLegsBelowTheirBase(each, cells.input)
+            .forEach(warning -> cells.warn(field, warning)));
     return sortie;
   }
 

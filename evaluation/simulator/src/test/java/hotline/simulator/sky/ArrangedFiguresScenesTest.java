@@ -89,12 +89,13 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
   }
 
   @Test
-  void timesThatHavePassedAreRefusedForTwoActiveFlights() {
+  void timesAreRefusedIfTheSecondFlightIsAlreadyInThePlace() {
     var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).turns(3);
     launchBoth();
     scene.playUntil(200);
 
-    assertRefused(times(60, 120), "arrangement.refused.past");
+    assertRefused(times(60, 120), "arrangement.refused.other");
+    assertRefused(times(600, 660), "arrangement.refused.other");
   }
 
   @Test
