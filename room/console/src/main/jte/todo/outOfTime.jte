@@ -1,4 +1,5 @@
 <%-- A flight that is activated well before its start, or is still activated after its end. --%>
+@import hotline.api.view.ConformanceState
 @import hotline.console.page.Format
 @param hotline.console.page.PageContext page
 @param hotline.api.query.FlightAttentionApi.OutOfTimeFlight flight
@@ -12,6 +13,9 @@
   @endif
 </dl>
 @if(flight.own())
+  @if(hotline.console.notice.NoticePage.trackedConformanceOf(page, flight.entity()).filter(each -> each.state() == ConformanceState.OUTSIDE).isPresent())
+    @template.takeoff.asFlown(page, flight.entity(), "btn go")
+  @endif
   <a class="btn big" href="${page.noticeUrl(flight.entity())}">${page.text("todo.out-of-time.amend")}</a>
 @else
   @template.message.call(page, flight.party())
