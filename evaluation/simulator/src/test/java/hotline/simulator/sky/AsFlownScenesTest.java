@@ -10,6 +10,7 @@ import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.api.view.ArrangementViews.ArrangementState;
+import hotline.api.view.DisclosureViews;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
@@ -174,6 +175,39 @@ class AsFlownScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void broadFlightThatHasLeftItsBlocksDeclaresOnlyLargerBlocks() {
+    var _ = scene.aircraft("HAWK1", 3, 0).flies(0, 300, 15_000).turns(3).at(10).heightTo(19_000);
+    String legs = "%s [FL150, stay 30 min, 8 NM]".formatted(place(0, 0));
+    launch(sortie(legs, 0).toBuilder().broad(true).build());
+    scene.playUntil(150);
+    assertThat(isFree(0, 0, 19_000, 600)).isTrue();
+
+    TakeOffAnswer answer = declareAsFlown();
+
+    assertThat(answer.cautions().toString()).contains("amends the blocks");
+    assertConforms();
+    assertThat(isFree(0, 0, 19_000, 600)).isFalse();
+    assertSouthHasOnlyBlocks();
+  }
+
+  @Test
+  void scrambleOfABroadPartyDeclaresOnlyBlocks() {
+    SceneAircraft aircraft = scene.aircraft("HAWK1", 0, 2).flies(0, 420, 16_000);
+    scene.set("disclosure", "broad");
+    scene.set("aircraft", Map.of("ours", List.of(aircraft.address())));
+    scene.playUntil(30);
+    long strip = scene.north.api().ownAircraft().strips().getFirst().number();
+
+    scene.north.submits(new NoticeRequest.Scramble(strip, place(0, 50), "FL160", null));
+    play(10);
+
+    hawk = scene.south.api().notices().notices(false).getFirst().entity();
+    assertConforms();
+    assertThat(isFree(0, 50, 16_000, 700)).isFalse();
+    assertSouthHasOnlyBlocks();
+  }
+
+  @Test
   void arrangementThatTheDeviationHasEndedStaysEndedAndCanBeProposedAgain() {
     var _ = scene.aircraft("HAWK1", 28, 0).flies(90, 300, 17_000).at(30).turns(3);
     launchBoth();
@@ -292,6 +326,17 @@ class AsFlownScenesTest extends ArrangedScenes {
     assertThat(scene.north.api().ownAircraft().conformance().getFirst().state().name())
         .isIn("INSIDE", "LEAVING");
     scene.assertListed("OFF_PLAN").isEmpty();
+  }
+
+  /** Asserts that South has been given volumes, and that all their corners are on the grid. */
+  private void assertSouthHasOnlyBlocks() {
+    assertThat(scene.north.api().disclosures().givenVolumes(hawk))
+        .isNotEmpty()
+        .allMatch(DisclosureViews.GivenVolumes::broad);
+    assertThat(own().volumes())
+        .flatMap(FlightViews.Volume::outlineLatLngNanodegrees)
+        .isNotEmpty()
+        .allMatch(each -> Math.abs(Math.IEEEremainder((double) each, 5e8)) <= 1_000);
   }
 
   private boolean isFree(double x, double y, int feet, int second) {

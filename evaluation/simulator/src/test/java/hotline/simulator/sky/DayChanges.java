@@ -26,6 +26,7 @@ final class DayChanges {
           FlightChange.DIVERT);
 
   private final FlownDay day;
+  private int changesAtOnce;
 
   DayChanges(FlownDay day) {
     this.day = day;
@@ -51,24 +52,28 @@ final class DayChanges {
 
   /** Checks a random change, and returns one of the options of the answer. */
   Optional<DayPress> change(DayFlight flight) {
-    return change(flight, options -> options.get(day.random.nextInt(options.size())));
+    FlightChange kind = CHANGES.get(day.random.nextInt(CHANGES.size()));
+    return change(flight, kind, options -> options.get(day.random.nextInt(options.size())));
   }
 
-  /** Makes a random change whatever the answer says, and counts the airspace that is then ahead. */
+  /**
+   * Makes each kind of change in turn, whatever the answer says, and counts the airspace that is
+   * then ahead. Blocks are counted separately, because they would outweigh all routes.
+   */
   Optional<DayPress> changeAtOnce(DayFlight flight) {
-    return change(flight, List::getLast)
+    FlightChange kind = CHANGES.reversed().get(changesAtOnce++ % CHANGES.size());
+    return change(flight, kind, List::getLast)
         .map(press ->
             press.ifAccepted(_ -> {
-              FlightChange kind = Objects.requireNonNull(press.change()).kind();
               day.count(
-                  DayAirspace.COUNT_PREFIX + kind,
+                  DayAirspace.COUNT_PREFIX + kind + (flight.entry.isBroad() ? ", broad" : ""),
                   DayAirspace.productOf(flight.notice().volumes(), day.instantOf(day.nowS())));
             }));
   }
 
   private Optional<DayPress> change(
-      DayFlight flight, Function<List<TakeOffOption>, TakeOffOption> choice) {
-    NoticeRequest.ChangeInFlight request = draw(flight);
+      DayFlight flight, FlightChange kind, Function<List<TakeOffOption>, TakeOffOption> choice) {
+    NoticeRequest.ChangeInFlight request = draw(flight, kind);
     var api = day.api(flight.party());
     Reply reply = api.submit(request);
     if (!reply.done()) {
@@ -101,8 +106,7 @@ final class DayChanges {
             : press);
   }
 
-  private NoticeRequest.ChangeInFlight draw(DayFlight flight) {
-    FlightChange change = CHANGES.get(day.random.nextInt(CHANGES.size()));
+  private NoticeRequest.ChangeInFlight draw(DayFlight flight, FlightChange change) {
     Level cruise = flight.levels().getFirst();
     int feet =
         cruise.floorFt() < 10_000
