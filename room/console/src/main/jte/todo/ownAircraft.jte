@@ -3,7 +3,7 @@
 @import hotline.api.view.StripViews
 @param hotline.console.page.PageContext page
 @param StripViews.AircraftDanger danger
-<p>${page.localise(danger.words())}</p>
+<p>${page.localise(hotline.console.traffic.TrafficText.withoutQuestion(danger.words(), danger.proposal()))}</p>
 @if(danger.concern() == StripViews.Concern.DEVIATION && danger.flight() != null)@template.takeoff.asFlown(page, danger.flight(), "btn go")@endif
 @if(danger.proposal() != null && danger.proposal() != NoticeStatus.ACTIVATED && !page.isReadOnly())
   @if(page.hasUrgentProfile())<p>${page.text("profile.deviation", page.line().urgentProfile().displayName())}</p>@endif

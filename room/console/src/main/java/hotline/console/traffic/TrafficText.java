@@ -44,14 +44,14 @@ public final class TrafficText {
 
   /** Says how a flight keeps to its plan, without the closing question, which a button replaces. */
   public static Html describeConformance(PageContext page, ConformanceViews.Flight flight) {
-    var proposal = flight.proposal();
-    return page.localise(
-        proposal == null
-            ? flight.words()
-            : flight
-                .words()
-                .replace(
-                    Sentence.of("conformance.says.proposal", proposal.name()), Sentence.EMPTY));
+    return page.localise(withoutQuestion(flight.words(), flight.proposal()));
+  }
+
+  /** Removes the question that proposes a report from the description of an aircraft. */
+  public static Sentence withoutQuestion(Sentence words, @Nullable NoticeStatus proposal) {
+    return proposal == null
+        ? words
+        : words.replace(Sentence.of("conformance.says.proposal", proposal.name()), Sentence.EMPTY);
   }
 
   /** Returns the alert whose aircraft came closest, or null if every loss is only predicted. */

@@ -100,11 +100,15 @@ final class AsFlownChange {
     String planned = steps.get(first).level();
     String level = levelAsFlown(next, first);
     if (!level.equals(planned)) {
-      findings.add(Sentence.of("as-flown.level", level, planned));
+      findings.add(Sentence.of("as-flown.level", describe(level), describe(planned)));
       steps.set(first, steps.get(first).at(level));
       next = buildFromNow(first);
     }
     return new Result(next, findings, radius, turnsFrom, stays && next.endUs() == flown.endUs());
+  }
+
+  private static String describe(String level) {
+    return String.join("–", SortieText.limitsOf(level).stream().distinct().toList());
   }
 
   private int legByTime() {

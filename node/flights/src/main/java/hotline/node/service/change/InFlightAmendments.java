@@ -224,7 +224,7 @@ public final class InFlightAmendments {
     Sentence end =
         Sentence.of(
             "as-flown.ends",
-            Micros.toInstant(changed.next().endUs()).truncatedTo(ChronoUnit.MINUTES));
+            Micros.toInstant(changed.next().endUs()).truncatedTo(ChronoUnit.SECONDS));
     return new Option(
         nowUs,
         airspace,
