@@ -12,9 +12,9 @@
     @template.report.day(page, view, ReportPage.PATH)
     @if(report != null)
       <button class="btn" type="button" data-print>${page.text("picture.print")}</button>
-      <a class="btn" href="${ReportPage.WORKBOOK_PATH}?day=${report.day()}" download="report-${report.day()}.xlsx">${page.text("report.workbook")}</a>
+      <a class="btn" href="/report.xlsx?day=${report.day()}" download="report-${report.day()}.xlsx">${page.text("report.workbook")}</a>
       @if(page.offers(Right.SPEAK) && !report.flights().isEmpty())
-        <a class="btn" href="${ReportPage.REPEAT_PATH}?day=${report.day()}">${page.text("report.repeat.title")}</a>
+        <a class="btn" href="/report/repeat?day=${report.day()}">${page.text("report.repeat.title")}</a>
       @endif
     @endif
   </div>
