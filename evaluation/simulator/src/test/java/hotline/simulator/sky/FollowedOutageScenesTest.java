@@ -50,6 +50,25 @@ class FollowedOutageScenesTest extends FollowedFlightScenes {
   }
 
   @Test
+  void automaticAmendmentThatIsWithdrawnSoundsOnce() {
+    SceneAircraft hawk = leavingAt("HAWK1", 0, 10);
+    String flight = declareSortie(LONG_LEG, -290, false);
+    scene.playUntil(0);
+    setHostPresent(false);
+    scene.playUntil(400);
+    scene
+        .assertSounds(0, 400, "^(STEP_NOT_RECORDED|UNDECLARED_FLIGHT|NODE_WARNING.*withdr)")
+        .hasSize(1);
+    scene.mustList("^STEP_NOT_RECORDED");
+    setHostPresent(true);
+    scene.playUntil(450);
+
+    assertThat(own(flight).version()).isEqualTo(2);
+    assertProtected(hawk, 900);
+    scene.assertListed("^(STEP_NOT_RECORDED|UNDECLARED_FLIGHT)").isEmpty();
+  }
+
+  @Test
   void hopThatIsFlownWithoutTheHostIsEndedAfterwards() {
     lands(leavingAt("HAWK1", 0, 10), 10);
     String flight = declareSortie(HOP, 10, false);

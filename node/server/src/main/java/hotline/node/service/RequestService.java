@@ -315,6 +315,7 @@ public final class RequestService implements Closeable {
             flown,
             asFlown,
             collector.arranged(),
+            undeclaredFlights,
             traffic::picture);
     takeOffReports = new TakeOffReports(context, services.notices, flown, follower, takeOffList);
     termsSheets = new TermsSheetService(context);

@@ -121,6 +121,7 @@ public final class FlightFollower implements Closeable {
   private final MeasuredDelays delays;
   private final AsFlownAmendments amendments;
   private final ArrangedFlights arranged;
+  private final UndeclaredFlights undeclared;
   private final FollowingSteps steps;
   private final Loop loop;
 
@@ -138,7 +139,9 @@ public final class FlightFollower implements Closeable {
       FlownFlights flown,
       AsFlownAmendments amendments,
       ArrangedFlights arranged,
+      UndeclaredFlights undeclared,
       Supplier<TrafficPicture> traffic) {
+    this.undeclared = undeclared;
     this.arranged = arranged;
     this.context = context;
     this.store = store;
@@ -383,6 +386,8 @@ public final class FlightFollower implements Closeable {
     if (!reply.done()) {
       attempts.put(id, signed.refused(reply.sentence()));
       context.changes().increment();
+    } else if (amends && reply.state() == Reply.State.QUEUED && reply.id() != null) {
+      undeclared.markAutomatic(reply.id());
     }
     return reply.done() ? describe(step) : Sentence.of("follow.refused", reply.sentence());
   }

@@ -9,6 +9,7 @@ import hotline.line.Verdict;
 import hotline.line.base.EntityId;
 import hotline.line.body.Body;
 import hotline.line.body.NoticeBody;
+import hotline.node.base.BoundedMap;
 import hotline.node.base.ChangeCounter;
 import hotline.node.base.Micros;
 import hotline.node.base.Warnings;
@@ -22,6 +23,7 @@ import hotline.text.Sentence;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,6 +93,10 @@ public final class UndeclaredFlights {
    */
   private final SequencedMap<String, StoredFlight> flightsByStatementId = new LinkedHashMap<>();
 
+  /** The IDs of the notices that the node signs again by itself. Guarded like the flights. */
+  private final Set<String> automaticIds =
+      Collections.newSetFromMap(BoundedMap.evictingOldest(LISTED_FLIGHTS_MAX));
+
   private final AtomicBoolean hasUnsavedChanges = new AtomicBoolean();
 
   /**
@@ -130,8 +136,21 @@ public final class UndeclaredFlights {
         .orElseGet(() -> NoticeText.shortReference(entity));
   }
 
+  /**
+   * Notes that a queued notice is not to be listed if it is withdrawn. The caller must list the
+   * missing step itself, and sign it again. This is forgotten at a restart.
+   */
+  public synchronized void markAutomatic(String statementId) {
+    automaticIds.add(statementId);
+  }
+
   /** Lists a flight as undeclared because its notice is about to be withdrawn. */
   public void addWithdrawn(Statement notice, Duration timeWaitedForHost) {
+    synchronized (this) {
+      if (automaticIds.contains(notice.id().toString())) {
+        return;
+      }
+    }
     addFlight(notice, timeWaitedForHost, "");
   }
 
