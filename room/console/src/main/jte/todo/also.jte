@@ -10,7 +10,7 @@
   <summary>
     ${AlarmShapes.renderShape(line.isCollisionCourse() ? "p1" : item.isConflict() ? "p2" : AlarmShapes.priorityOf(item.severity()))}
     <span role="${item.isAlarm() ? "alert" : null}">${ItemCard.title(page, item)}</span>
-    @if(item.time() != null && !hotline.console.todo.DangerTitles.hasPassed(page, item))<span class="timing" aria-live="off">@template.todo.timer(page, item)</span>@endif
+    @if(line.hasTimerAsLine(page))<span class="timing" aria-live="off">@template.todo.timer(page, item)</span>@endif
   </summary>
   <div class="do">${body}</div>
 </details>

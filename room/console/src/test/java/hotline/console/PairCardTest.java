@@ -158,6 +158,18 @@ class PairCardTest extends EncounterFixture {
   }
 
   @Test
+  void ourAircraftInTheAirspaceOfTwoOfOurFlightsHasOneCardUnlessTheSecondIsLate() {
+    inOurAirspace(2, intruder(dangers.ours(1), true));
+    inOurAirspace(3, intruder(dangers.ours(1), true));
+    assertThat(text(onlyItemWith("NOR1")))
+        .contains("our flight PATROL2", "our flight PATROL3")
+        .containsOnlyOnce("since entry");
+
+    List.of(2, 3).forEach(this::late);
+    assertThat(itemsWith("min late")).hasSize(2).allMatch(each -> each.contains("NOR1"));
+  }
+
+  @Test
   void delayStandsAboveTheWarningsAndTheConflictThatItCauses() {
     inTheirAirspace(1, 7);
     dangers.danger(1, Concern.DEVIATION);

@@ -82,7 +82,7 @@ final class AircraftCards {
     items.stream()
         .filter(each -> each.isDanger() && each.rank() != TodoItem.Rank.PAST)
         .sorted(Comparator.comparing(each -> !Gravity.isOpenDanger(each)))
-        .forEachOrdered(this::addDanger);
+        .forEachOrdered(each -> addDanger(each, items));
     joinWarnings(items);
     List<Draft> open =
         draftsByKey.values().stream()
@@ -136,7 +136,7 @@ final class AircraftCards {
             item, aircraft -> here.stream().anyMatch(each -> aircraft.id().equals(each.track())));
   }
 
-  private void addDanger(TodoItem danger) {
+  private void addDanger(TodoItem danger, List<TodoItem> items) {
     Draft opened = new Draft(danger);
     Set<Draft> existing = new LinkedHashSet<>();
     for (EndangeredAircraft aircraft : EndangeredAircraft.of(danger)) {
@@ -149,9 +149,23 @@ final class AircraftCards {
       }
     }
     existing.forEach(draft -> join(draft, danger));
-    if (existing.isEmpty() || !opened.aircraft.isEmpty()) {
+    if (existing.isEmpty() || (!opened.aircraft.isEmpty() && !merelyRepeats(opened, items))) {
       draftsByKey.put(danger.key(), opened);
     }
+  }
+
+  /**
+   * Returns whether the card of a flight would only repeat a line of other cards. That is so if all
+   * its intruders are ours and have cards, and the flight has no cause to show.
+   */
+  private static boolean merelyRepeats(Draft opened, List<TodoItem> items) {
+    return opened.item.subject() instanceof ProximityViews.Warning area
+        && opened.aircraft.stream().allMatch(each -> each.track() == null)
+        && area.aircraft().size() == area.aircraftCount()
+        && area.aircraft().stream().allMatch(each -> each.aircraft().own())
+        && items.stream()
+            .flatMap(each -> RelatedItems.mistimedFlight(each).stream())
+            .noneMatch(area.entity()::equals);
   }
 
   private void join(Draft draft, TodoItem item) {

@@ -61,6 +61,14 @@ public record Card(
     return of(item.withTime(start != null && start.isAfter(page.now()) ? start : null));
   }
 
+  /** Returns whether this line has a timer. The time since an entry would only crowd its title. */
+  public boolean hasTimerAsLine(PageContext page) {
+    Instant time = item.time();
+    return time != null
+        && (item.kind() != ItemKind.PROXIMITY || time.isAfter(page.now()))
+        && !DangerTitles.hasPassed(page, item);
+  }
+
   private Stream<TodoItem> items() {
     return Stream.of(Stream.of(item), Stream.ofNullable(cause), joined.stream())
         .flatMap(each -> each);
