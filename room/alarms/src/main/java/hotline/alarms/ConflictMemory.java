@@ -139,15 +139,19 @@ final class ConflictMemory {
 
   /**
    * Returns an item that no acknowledgement covers. It is silent while its flights are being
-   * compared, as they are after every amendment, unless the other node has found the conflict.
+   * compared, as they are after every amendment, unless the other node has found the conflict or
+   * there is news of an arrangement.
    */
   TodoItem unlessInDoubt(TodoItem item, long nowNs) {
     Pair pair = find(item);
     if (pair == null || !item.sounds()) {
       return item;
     }
+    Conflict conflict = item.subjectAs(Conflict.class);
     pair.isSounding |=
-        !isBeingCompared(pair, nowNs) || item.subjectAs(Conflict.class).messageId() != null;
+        !isBeingCompared(pair, nowNs)
+            || conflict.messageId() != null
+            || !ConflictNews.ofArrangement(conflict).isEmpty();
     return pair.isSounding ? item : item.withState(TodoItem.State.QUIET);
   }
 

@@ -63,10 +63,11 @@ final class ConflictNews {
 
   /**
    * Returns whether a reason stays known while it does not apply. Amendments pass the turn back and
-   * forth, and put off a start. A second take-off, or a second end of an arrangement, is news.
+   * forth, repeat its answers, and put off a start. A second take-off, or a second end of an
+   * arrangement, is news.
    */
   static boolean lasts(String reason) {
-    return reason.equals(TURN) || reason.startsWith(START);
+    return reason.equals(TURN) || reason.equals(UNABLE) || reason.startsWith(START);
   }
 
   /**

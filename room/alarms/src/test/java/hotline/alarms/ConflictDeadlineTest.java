@@ -209,6 +209,16 @@ class ConflictDeadlineTest {
   }
 
   @Test
+  void answerUnableSoundsOnceHoweverOftenAmendmentsRepeatIt() {
+    Conflict open = forSouth(conflict("A", 10));
+    Conflict offered = with(open, "state", ConflictState.UNABLE);
+    assertThat(step(0, Map.of(), open)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(1, Map.of(), offered)).isEqualTo("ACT_NOW sounds");
+    assertThat(step(2, Map.of(), open)).isEqualTo("ACT_NOW");
+    assertThat(step(3, Map.of(), offered)).isEqualTo("ACT_NOW");
+  }
+
+  @Test
   void onlyOurFirstTurnToMoveSounds() {
     Conflict ours = conflict("A", 10);
     assertThat(step(0, Map.of(), forSouth(ours))).isEqualTo("ACT_NOW sounds");

@@ -84,7 +84,10 @@ public final class AreaFindings implements Check {
   private final Areas areas;
   private final Sightings sightings;
   private final IntruderMemory memory;
-  private final Map<Set<String>, Long> openAlertsByPair = new HashMap<>();
+
+  /** The open alerts that have yet to sound, or have recently sounded, by their pairs. */
+  private final Map<Set<String>, Long> freshAlertsByPair = new HashMap<>();
+
   private final List<Long> alertsOfNewIntruders = new ArrayList<>();
   private final Map<Long, AreaWarning> warnings = new TreeMap<>();
 
@@ -113,13 +116,11 @@ public final class AreaFindings implements Check {
     this.memory = memory;
     memory.expire(known, traffic.nowUs);
     for (Danger each : alerts) {
-      if (each.isOpen()) {
-        openAlertsByPair.put(each.trackIds().collect(Collectors.toSet()), each.number());
+      boolean isRecent = traffic.utcUs() - each.revisedUs() < ENCOUNTER_US;
+      if (each.isOpen() && (isRecent || each.facts().isQuiet())) {
+        freshAlertsByPair.put(each.trackIds().collect(Collectors.toSet()), each.number());
       }
-      if (each.isOpen()
-          && !each.facts().isQuiet()
-          && each.cause() == null
-          && traffic.utcUs() - each.revisedUs() < ENCOUNTER_US) {
+      if (each.isOpen() && !each.facts().isQuiet() && each.cause() == null && isRecent) {
         each.trackIds()
             .forEach(id ->
                 alertedWith
@@ -299,7 +300,7 @@ public final class AreaFindings implements Check {
         return;
       }
       for (String each : occupants) {
-        Long alert = openAlertsByPair.get(pairWith(each));
+        Long alert = freshAlertsByPair.get(pairWith(each));
         if (memory.noteIntrusion(pairWith(each), traffic.nowUs)
             && alert != null
             && !ration.delays()) {
@@ -322,11 +323,11 @@ public final class AreaFindings implements Check {
     }
 
     /**
-     * Returns whether the intruder could soon come too close to an aircraft, without an alert. The
-     * prediction expects an aircraft to level off or to roll out, and so can be late.
+     * Returns whether the intruder could soon come too close to an aircraft, without a fresh alert.
+     * The prediction expects an aircraft to level off or to roll out, and so can be late.
      */
     private boolean isUnwarned(String ours) {
-      return !openAlertsByPair.containsKey(pairWith(ours))
+      return !freshAlertsByPair.containsKey(pairWith(ours))
           && SeparationReach.mayLoseSeparation(traffic.scene, id, ours, WARNING_S);
     }
 

@@ -224,13 +224,29 @@ class ClosePassScenesTest extends OwnAircraftScenes {
     soundsAtMost(0, 150);
   }
 
-  @Test
-  void strangerThatPassesOurFormationSoundsOnceAheadAndForEachLoss() {
+  /** Launches three aircraft in echelon, which a stranger passes head-on at a little over 1 NM. */
+  private void passOurFormationIn(SceneArea block) {
     scene.north.launches(
+        block,
         cruising("HAWK1", 0),
         scene.aircraft("HAWK2", -0.1, -0.4).flies(0, 300, 15_000),
         scene.aircraft("HAWK3", -0.2, -0.8).flies(0, 300, 15_000));
     scene.aircraft("OTHER", 1.15, 17).flies(180, 300, 15_000);
+  }
+
+  /** The alerts take the place of the area's sound, and the last member's comes 2 s later. */
+  @Test
+  void intruderThatPassesOurFormationSoundsAsItsAlertsAreRaised() {
+    passOurFormationIn(SceneArea.circle(60));
+    scene.playUntil(70);
+    scene.assertSounds(0, 10, ALERT).hasSizeBetween(1, 2);
+    scene.mustNotHaveSounded(0, 10, "^PROXIMITY");
+    scene.mustNotHaveSounded(11, 70, "");
+  }
+
+  @Test
+  void strangerThatPassesOurFormationSoundsOnceAheadAndForEachLoss() {
+    passOurFormationIn(SceneArea.circle(3).around(-40, 0));
     scene.playUntil(115);
     scene.assertSounds(0, 70, ALERT).hasSize(1);
     scene.assertSounds(71, 115, ALERT).hasSizeBetween(1, 3);

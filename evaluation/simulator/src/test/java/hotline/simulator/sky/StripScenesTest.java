@@ -192,7 +192,7 @@ class StripScenesTest {
     scene.north.launches(circle(10), ours);
     scene.north.entersCallsignAndSquawk(ours);
     scene.playUntil(100);
-    scene.mustHaveSounded(0, 100, "PROXIMITY");
+    scene.mustList("^PROXIMITY .*HAWK1.*OTHER");
   }
 
   @Test
