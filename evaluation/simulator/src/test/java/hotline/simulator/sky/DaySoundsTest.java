@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures what sounds in each room while plans and feeds are used together. It prints every sound,
- * the counts by kind, and the first sound before each real loss of separation.
+ * the counts by kind, and the first sound before each real loss of separation. That sound must come
+ * a minute ahead, or no later than the pair's first area proximity warning is listed.
  *
  * <p>{@code -Dseed=N} selects other delays. For the ordinary day, {@code -Dhotline.day.hours=N}
  * sets the length, and {@code -Dhotline.day.sheets=FOLDER} names other sheets.
@@ -56,7 +57,7 @@ class DaySoundsTest {
 
     SoundTally tally = play(SEED, SheetFlight.readDay(folder, SEED), false, hours * 3_600);
 
-    assertSoundsAtMost(tally, 15L * hours);
+    assertSoundsAtMost(tally, 10L * hours);
   }
 
   private static void assertSoundsAtMost(SoundTally tally, long limit) {
@@ -73,6 +74,7 @@ class DaySoundsTest {
           }
         });
     System.out.println(tally.report(durationS));
+    assertThat(tally.warnings()).allMatch(SoundTally.Warning::losesNothingBySilence);
     return tally;
   }
 }

@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import hotline.api.request.NoticeRequest;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -114,6 +115,12 @@ final class DenseFlight extends WorkedFlight {
       text.append(']');
     }
     return text.toString();
+  }
+
+  /** Returns the request that declares a scramble to the place and level of the first leg. */
+  NoticeRequest.Scramble asScramble(long strip) {
+    Leg first = legs.getFirst();
+    return new NoticeRequest.Scramble(strip, first.to.typed(), "FL" + levelOf(first.feet), null);
   }
 
   private static String levelOf(int feet) {

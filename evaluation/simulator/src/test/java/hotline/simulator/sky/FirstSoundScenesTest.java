@@ -2,6 +2,7 @@ package hotline.simulator.sky;
 
 import static hotline.simulator.sky.SceneArea.circle;
 
+import hotline.api.query.ItemKind;
 import hotline.testkit.GateTest;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +107,7 @@ class FirstSoundScenesTest {
 
   /**
    * CANDID1 and HIP2. The pair becomes a threat only ten seconds before the loss, so it must sound
-   * as soon as the entry into the airspace is a minute away.
+   * as soon as the warning of its entry into the airspace is listed.
    */
   @Test
   void ourTransportDescendsTowardsOurHelicopter() {
@@ -117,8 +118,12 @@ class FirstSoundScenesTest {
     scene.north.launches(circle(10).between(0, 5_000), hip);
 
     int lossS = hip.firstLossOfSeparationS(candid, END_S);
-    scene.playUntil(lossS);
-    scene.mustHaveSounded(0, lossS - 50, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS) .*HIP2");
+    int listedS = 0;
+    while (!scene.listedKinds().contains(ItemKind.PROXIMITY) && listedS < lossS) {
+      scene.playUntil(++listedS);
+    }
+    scene.mustHaveSounded(
+        0, Math.min(listedS, lossS - 50), "^(PROXIMITY|PREDICTED_SEPARATION_LOSS) .*HIP2");
   }
 
   /** The prediction expects the descent to end at a level, and so raises its alert late. */

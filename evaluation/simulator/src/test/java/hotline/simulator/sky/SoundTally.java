@@ -8,6 +8,7 @@ import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.TrafficViews;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,15 +41,32 @@ final class SoundTally {
    *
    * @param firstS the seconds from the pair's first sound to the loss; null if nothing sounded
    * @param alertS the same for its first traffic alert
+   * @param intrusionS the same for the first listing of one of the two in the other's airspace,
+   *     whether or not that sounded
    */
   record Warning(
-      int second, String room, String pair, @Nullable Integer firstS, @Nullable Integer alertS) {
+      int second,
+      String room,
+      String pair,
+      @Nullable Integer firstS,
+      @Nullable Integer alertS,
+      @Nullable Integer intrusionS) {
     boolean isAMinuteAhead() {
       return firstS != null && firstS >= 60;
+    }
+
+    /** Returns whether a sound for every intrusion would have given no more of the last minute. */
+    boolean losesNothingBySilence() {
+      return isAMinuteAhead() || intrusionS == null || (firstS != null && firstS >= intrusionS);
     }
   }
 
   private final List<Sound> sounds = new ArrayList<>();
+
+  /** The sounds that each room would have had if every intrusion sounded once it is listed. */
+  private final List<Sound> intrusions = new ArrayList<>();
+
+  private final Map<String, Set<String>> intrudingByRoom = new HashMap<>();
   private final List<Loss> losses = new ArrayList<>();
   private final Map<String, Integer> lastCloseS = new HashMap<>();
 
@@ -77,6 +95,21 @@ final class SoundTally {
         item.parts().stream().flatMap(each -> pairsOf(day, each)).collect(Collectors.toSet());
     String text = item.title().toString().replaceAll("[\u2066-\u2069]", "") + " | " + item.key();
     sounds.add(new Sound(day.nowS(), room, item.kind(), pairs, text));
+  }
+
+  /** Notes the pairs that are new in the area proximity warnings of a room's list. */
+  void noteIntrusions(WorkedDay day, String room, List<TodoItem> items) {
+    Set<String> listed =
+        items.stream()
+            .filter(each -> each.kind() == ItemKind.PROXIMITY)
+            .flatMap(each -> pairsOf(day, each))
+            .collect(Collectors.toSet());
+    Set<String> added = new HashSet<>(listed);
+    added.removeAll(intrudingByRoom.getOrDefault(room, Set.of()));
+    intrudingByRoom.put(room, listed);
+    if (!added.isEmpty()) {
+      intrusions.add(new Sound(day.nowS(), room, ItemKind.PROXIMITY, added, ""));
+    }
   }
 
   private static Stream<String> pairsOf(WorkedDay day, TodoItem item) {
@@ -121,14 +154,15 @@ final class SoundTally {
                 each.second,
                 each.room,
                 each.pair,
-                leadS(each, Set.of(ItemKind.values())),
-                leadS(each, ALERTS)))
+                leadS(each, sounds.stream()),
+                leadS(each, sounds.stream().filter(it -> ALERTS.contains(it.kind))),
+                leadS(each, intrusions.stream())))
         .toList();
   }
 
-  private @Nullable Integer leadS(Loss loss, Set<ItemKind> kinds) {
-    return soundsIn(loss.room)
-        .filter(each -> kinds.contains(each.kind) && each.pairs.contains(loss.pair))
+  private static @Nullable Integer leadS(Loss loss, Stream<Sound> candidates) {
+    return candidates
+        .filter(each -> each.room.equals(loss.room) && each.pairs.contains(loss.pair))
         .map(each -> loss.second - each.second)
         .filter(leadS -> leadS <= WARNING_MAX_S && leadS >= -EPISODE_GAP_S)
         .findFirst()
@@ -167,12 +201,13 @@ final class SoundTally {
       lines.add(
           String.format(
               Locale.ROOT,
-              "loss %5d s %s %s: first sound %s, first alert %s",
+              "loss %5d s %s %s: first sound %s, first alert %s, first intrusion %s",
               each.second,
               each.room,
               each.pair,
               describe(each.firstS),
-              describe(each.alertS)));
+              describe(each.alertS),
+              describe(each.intrusionS)));
     }
     return String.join("\n", lines);
   }

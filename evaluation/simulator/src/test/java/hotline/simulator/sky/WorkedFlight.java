@@ -16,7 +16,7 @@ abstract class WorkedFlight {
     LIST,
     /** The aircraft just leaves, and the officer ignores its silent cards. */
     IGNORED,
-    /** The aircraft leaves without a flight, which the officer then types. */
+    /** The aircraft leaves without a flight, which the officer then declares from its track. */
     SCRAMBLE
   }
 

@@ -34,14 +34,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * The diligent officer of one party in a {@link WorkedDay}. The officer acknowledges each sound
- * within four seconds, obeys Ready, answers conflicts, accepts offers and ends landed flights.
+ * within four seconds, obeys Ready, answers conflicts, accepts offers and ends landed flights. In
+ * the dense slice, a deviation is declared as flown, and is reported only if that is refused.
  */
 final class WorkedRoom {
   /** How long a silent card is listed before the officer acts on it. */
@@ -50,8 +50,8 @@ final class WorkedRoom {
   /** The longest wait that is accepted in the dense slice. */
   private static final int DENSE_WAIT_MAX_S = 300;
 
-  /** How long after its take-off a scramble has been typed. */
-  private static final int SCRAMBLE_TYPED_S = 150;
+  /** How long after its take-off a scramble is declared from its track. */
+  private static final int SCRAMBLE_DECLARED_S = 60;
 
   private final WorkedDay day;
   private final String party;
@@ -81,17 +81,26 @@ final class WorkedRoom {
   }
 
   private void declare(WorkedFlight flight) {
-    String start =
-        day.instantOf(Objects.requireNonNullElse(flight.leftS, flight.plannedS)).toString();
+    String start = day.instantOf(flight.plannedS).toString();
     var route =
         new NoticeRequest.Route(List.of(flight.route()), null, null, null, start, null, null);
-    var reply =
-        api()
-            .submit(
-                NoticeRequest.Declare.builder(flight.category)
-                    .label(flight.callsign)
-                    .route(route)
-                    .build());
+    declare(
+        flight,
+        NoticeRequest.Declare.builder(flight.category).label(flight.callsign).route(route).build());
+  }
+
+  private void declareScramble(WorkedFlight flight) {
+    long strip =
+        api().ownAircraft().strips().stream()
+            .filter(each -> each.name().equals(flight.callsign))
+            .findAny()
+            .orElseThrow()
+            .number();
+    declare(flight, ((DenseFlight) flight).asScramble(strip));
+  }
+
+  private void declare(WorkedFlight flight, Request request) {
+    var reply = api().submit(request);
     day.settle();
     flight.id =
         api().notices().notices(false).stream()
@@ -141,6 +150,7 @@ final class WorkedRoom {
   /** Reads the list, counts its new sounds, and acknowledges those of the previous reading. */
   void listen() {
     items = api().todo().readList(TodoApi.Patience.LONG).items();
+    day.tally.noteIntrusions(day, party, items);
     List<String> heard = new ArrayList<>();
     for (TodoItem item : items) {
       listedSinceS.putIfAbsent(item.key(), day.nowS());
@@ -198,20 +208,25 @@ final class WorkedRoom {
         flight.leave(day.nowS(), flight.id.isEmpty() ? null : entered(flight));
       }
     } else if (flight.id.isEmpty()) {
-      if (flight.leftS != null && nowS > flight.leftS + SCRAMBLE_TYPED_S) {
-        declare(flight);
+      if (flight.leftS != null && nowS > flight.leftS + SCRAMBLE_DECLARED_S) {
+        declareScramble(flight);
       }
     } else if (flight.asksToReturn(nowS)) {
-      press(
-          new NoticeRequest.ChangeInFlight(flight.id, FlightChange.RETURN, null, null, null, null));
-      awaitAnswer(flight)
-          .ifPresent(
-              it -> press(new NoticeRequest.AcceptTakeOff(flight.id, TakeOffChoice.NOW, it.id())));
+      change(flight, FlightChange.RETURN);
     } else if (flight.landedS != null
         && nowS > flight.landedS + flight.endAfterS
         && done.add("end " + flight.id)) {
       press(new NoticeRequest.ChangeState(flight.id, NoticeStatus.ENDED));
     }
+  }
+
+  /** Checks a change in flight and accepts it at once. Returns whether it was declared. */
+  private boolean change(WorkedFlight flight, FlightChange change) {
+    return press(new NoticeRequest.ChangeInFlight(flight.id, change))
+        && awaitAnswer(flight)
+            .filter(
+                it -> press(new NoticeRequest.AcceptTakeOff(flight.id, TakeOffChoice.NOW, it.id())))
+            .isPresent();
   }
 
   /** Presses Ready, and returns whether the aircraft leaves. Without an option, it does. */
@@ -321,8 +336,11 @@ final class WorkedRoom {
     } else if (item.subject() instanceof StripViews.AircraftDanger danger
         && danger.flight() != null
         && day.isDense) {
-      day.flightOf(danger.flight()).ifPresent(each -> each.correct(day.nowS()));
-      if (danger.proposal() == NoticeStatus.NONCONFORMING && done.add(item.key())) {
+      WorkedFlight flight = day.flightOf(danger.flight()).orElseThrow();
+      flight.correct(day.nowS());
+      if (danger.proposal() == NoticeStatus.NONCONFORMING
+          && done.add(item.key())
+          && !change(flight, FlightChange.AS_FLOWN)) {
         press(new NoticeRequest.ChangeState(danger.flight(), NoticeStatus.NONCONFORMING));
       }
     }
