@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.FilePayload;
 import hotline.testkit.InBrowser;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -129,6 +130,41 @@ class ImportPageTest {
       desk.screenshot("points");
       desk.locateAll("form[action$='/points'] button.go").click();
       desk.awaitText("#told", "FRI is saved as 46.78 N");
+    }
+  }
+
+  @Test
+  void encodingIsAskedAboutAndUnusableRowsAreNamed(@TempDir Path folder) throws Exception {
+    Charset russian = Charset.forName("windows-1251");
+    String points =
+        "name;lat;lon\nМост;47,1;8,1\nTO;47,2;8,2\nLZ #2;47,3;8,3\nВышка;;\nБрод;97;8,4\nИтого;47;8\n";
+    Path list = Files.writeString(folder.resolve("points.csv"), points, russian);
+    String plan =
+        """
+        Call sign,Category,Date,Start (UTC),End (UTC),Where,Radius (NM),Floor,Ceiling
+        Сокол 1,transit,2030-03-04,08:00,09:00,47N 8E,5,FL080,FL090
+        """;
+    Path sheet = Files.writeString(folder.resolve("plan.csv"), plan, russian);
+    try (TwoPartyLine line = new TwoPartyLine(folder).startBothNodes().agreeOnFirstTerms();
+        Playwright playwright = OfficerBrowser.createPlaywright();
+        OfficerBrowser desk =
+            OfficerBrowser.open(OfficerBrowser.launchChromium(playwright), line.northData)) {
+      desk.page().setViewportSize(1366, 768);
+      desk.navigateTo("/points").unfold("Load a list");
+      desk.locateAll("input[type=file]").setInputFiles(list);
+      desk.pressButton("Load a list").awaitText("body", "Вышка");
+      desk.screenshot("points-encoding");
+      desk.locateAll("input[type=file]").setInputFiles(list);
+      desk.locateAll("[name=encoding]").selectOption("windows-1251");
+      desk.pressButton("Load a list").awaitText("#told", "Rows that were left out: 5.");
+      desk.awaitText("tbody", "Мост").screenshot("points-left-out");
+
+      desk.navigateTo("/notices/import").locateAll("input[type=file]").setInputFiles(sheet);
+      desk.pressButton("Read the file").awaitText("main", "In which encoding");
+      desk.locateAll("[name=map-encoding]").selectOption("windows-1251");
+      desk.screenshot("import-encoding");
+      desk.pressButton("Apply to all items").awaitText("main", "Сокол 1");
+      desk.screenshot("import-encoding-answered");
     }
   }
 }

@@ -105,7 +105,7 @@ public final class TextDecoder extends Reader {
   }
 
   /** Returns whether a file is valid in the encoding of its byte order mark, or else in UTF-8. */
-  public static boolean isUnicode(byte[] bytes) {
+  static boolean isUnicode(byte[] bytes) {
     try (Reader text = open(new ByteArrayInputStream(bytes), UTF_8)) {
       text.transferTo(Writer.nullWriter());
       return true;

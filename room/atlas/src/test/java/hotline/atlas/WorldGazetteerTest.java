@@ -131,6 +131,7 @@ class WorldGazetteerTest {
           WIL        | false | -33.5 | 151.2 |
           WIL        | true  | -33.5 | 151.2 | 47.46
           WIL        | true  | 47.48 | 9.05  | 47.48
+          WIL        | true  | 51.0  | 11.0  |
           WINTERTHUR | true  | 48.6  | 8.7   |
           FRI        | false | 46.78 | 7.22  | 46.78
           FRI        | true  | 46.78 | 7.22  | 46.78

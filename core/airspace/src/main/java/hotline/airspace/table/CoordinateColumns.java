@@ -47,6 +47,12 @@ public final class CoordinateColumns {
 
   private final List<Integer> unreadAfter;
 
+  /** Whether most coordinates of the table are whole numbers, which a further part may follow. */
+  private final boolean isMostlyUnfinished;
+
+  /** Whether the table has only whole degrees, and any two later columns could be their minutes. */
+  private final boolean hasDistantMinutes;
+
   /**
    * Finds the parts that belong to two columns of degrees.
    *
@@ -69,6 +75,19 @@ public final class CoordinateColumns {
             .filter(this::isAvailable)
             .boxed()
             .toList();
+    isMostlyUnfinished =
+        angles.values().stream()
+            .anyMatch(it -> table.most(it.lastNumber(), UNFINISHED.asMatchPredicate()));
+    hasDistantMinutes =
+        isOnlyPosition
+            && angles.values().stream()
+                .allMatch(it ->
+                    it.minutes() < 0
+                        && table.most(it.degrees(), AngleColumns.WHOLE.asMatchPredicate()))
+            && IntStream.range(ends.getFirst(), table.width())
+                    .filter(it -> isAvailable(it) && table.most(it, BELOW_SIXTY.asMatchPredicate()))
+                    .count()
+                > 1;
   }
 
   private boolean isAvailable(int column) {
@@ -228,6 +247,7 @@ public final class CoordinateColumns {
         throw new BadInput("table.doubtful-hemisphere", table.heading(column));
       }
     });
+    requireNoWordBetween(cells, degreesOf(Axis.LATITUDE) < degreesOf(Axis.LONGITUDE) ? lat : lng);
     boolean needsLetters =
         hasParts
             || !lat.word().isEmpty()
@@ -236,6 +256,16 @@ public final class CoordinateColumns {
     return write(Axis.LATITUDE, lat, needsLetters)
         + ", "
         + write(Axis.LONGITUDE, lng, needsLetters);
+  }
+
+  /** Refuses an unread word between the coordinates, which may be a hemisphere in any language. */
+  private void requireNoWordBetween(IntFunction<String> cells, Angle first) {
+    for (int column : unreadBetween) {
+      String cell = cells.apply(column);
+      if (!first.isSigned() && TableSample.hasValue(cell) && Axis.toWord(cell).matches("\\p{L}+")) {
+        throw new BadInput("table.doubtful-hemisphere", table.heading(column));
+      }
+    }
   }
 
   private static String write(Axis axis, Angle angle, boolean needsLetter) {
@@ -261,9 +291,14 @@ public final class CoordinateColumns {
         || !angles.values().stream().allMatch(it -> matches(UNFINISHED, cells, it.lastNumber()))) {
       return;
     }
+    // Among decimal numbers, 47.000 is complete, whereas 47 may have lost its decimals.
+    if (!isMostlyUnfinished && cells.apply(lat.lastNumber()).matches(".*\\d[.,]0.*")) {
+      return;
+    }
     // Whatever continues one coordinate has a counterpart for the other.
     boolean isFollowed =
-        unreadBetween.stream().anyMatch(column -> matches(NUMBER, cells, column))
+        hasDistantMinutes
+            || unreadBetween.stream().anyMatch(column -> matches(NUMBER, cells, column))
             || (unreadAfter.size() == 2
                 && matches(DEGREES_OR_MINUTES, cells, unreadAfter.getFirst())
                 && matches(NUMBER, cells, unreadAfter.getLast()));

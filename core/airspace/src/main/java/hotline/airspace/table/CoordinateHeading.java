@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a heading says about a position, in English, Russian, Turkish or Arabic. */
@@ -14,7 +15,7 @@ final class CoordinateHeading {
     LATITUDE("lat|latitude|широта|enlemi?|عرض"),
     LONGITUDE("lon|lng|long|longitude|долгота|boylami?|طول"),
     POSITION(
-        "pos|position|coord(inate)?s?|location|координаты|konum|koordinat(lar)?|موقع|احداثيات"),
+        "pos|position|coord(inate)?s?|location|wkt|координаты|konum|koordinat(lar)?|موقع|احداثيات"),
     GRID("mgrs|utm|grid"),
     DEGREES("deg(ree)?s?|d{1,9}|°|dec|decimal|град(ус\\p{L}*)?|derece|درجه|درجات"),
     MINUTES("min(ute)?s?|m{1,6}|'|мин(ут\\p{L}*)?|dk|dakika|دقيقه|دقايق"),
@@ -36,6 +37,13 @@ final class CoordinateHeading {
   }
 
   private static final int LENGTH_MAX = 80;
+
+  /** Matches one or two words that have a meaning. It saves splitting any other word. */
+  private static final Pattern KNOWN_WORD =
+      Pattern.compile(
+          Stream.of(Meaning.values())
+              .map(it -> it.spellings.pattern())
+              .collect(Collectors.joining("|", "(?:", "){1,2}")));
 
   /** Matches a remark on the sign, as in "Lon (-W)" or "Lon (negative = west)". */
   private static final Pattern SIGN_REMARK =
@@ -65,6 +73,9 @@ final class CoordinateHeading {
 
   /** Returns the meanings of a word, which may be a compound such as "gpslat" or "latdeg". */
   private static List<Meaning> meaningsOf(String word) {
+    if (!KNOWN_WORD.matcher(word).matches()) {
+      return List.of();
+    }
     Optional<Meaning> whole = meaningOf(word);
     if (whole.isPresent()) {
       return List.of(whole.get());

@@ -150,6 +150,12 @@ public final class PositionColumns {
             && text.chars().noneMatch(Character::isLetter)) {
           throw new BadInput("input.grid");
         }
+        // A heading that is merged over two cells is missing above the second.
+        if (column + 1 < table.width()
+            && table.meaning(column + 1).isEmpty()
+            && cellAt.apply(column + 1).matches("[-+]?\\d[\\d., ]*")) {
+          throw new BadInput("table.unread-number");
+        }
         texts.add(text);
       }
     }

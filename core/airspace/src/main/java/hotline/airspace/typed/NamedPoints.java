@@ -39,6 +39,9 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   /** Namesakes this close to each other can both be meant, wherever the line's area ends. */
   private static final long RIVAL_RANGE_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
 
+  /** An own point yields to a namesake only from beyond the reach of a sortie. */
+  private static final long OWN_POINT_RANGE_MM = 1_000 * TypedDistance.NAUTICAL_MILE_MM;
+
   /** See {@link InputReader#withOwnPoints}. */
   record Party(Function<String, List<Position>> points, @Nullable Predicate<Position> isInArea) {}
 
@@ -159,7 +162,13 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
                         .filter(it -> it.position().distanceMm(at) <= RIVAL_RANGE_MM)
                         .count()
                     == 1)
+            .filter(at -> !wouldHideOwnPoint(at, ownPointsNamed(name)))
             .orElseThrow(() -> ambiguous(name, distinct));
+  }
+
+  private static boolean wouldHideOwnPoint(Position chosen, List<Position> own) {
+    long nearestMm = distanceToNearestMm(chosen, own);
+    return nearestMm > SAME_PLACE_MM && nearestMm <= OWN_POINT_RANGE_MM;
   }
 
   private static void addIfApart(List<Candidate> distinct, Candidate next, long sameMm) {

@@ -168,12 +168,40 @@ class TrackReaderTest {
 
   @Test
   void unreadPartOfACoordinateRefusesTheTrack() {
-    String rows = "\n2026-11-22T14:02:00Z,47,%s,8,%s\n2026-11-22T14:02:10Z,47,%1$s,8,%2$s\n";
-    assertNotDrawn("Log\ntime,lat,a,lon,b" + rows.formatted("30", "24"), "Line 3: A number beside");
-    byte[] russian =
-        ("time,lat,С/Ю,lon,В/З" + rows.formatted("Ю", "З"))
-            .getBytes(Charset.forName("windows-1251"));
-    assertThat(String.valueOf(TrackReader.read(russian).fault())).contains("hemisphere");
+    String rows = "\n2026-11-22T14:02:00Z,47,30,8,24\n2026-11-22T14:02:10Z,47,30,8,24\n";
+    assertNotDrawn("Log\ntime,lat,a,lon,b" + rows, "Line 3: A number beside");
+  }
+
+  private static EvidenceTrack readSaved(String encoding, String headings, String... positions) {
+    return TrackReader.read(
+        "%s\n2026-11-22T14:02:00Z,%s\n2026-11-22T14:02:10Z,%s\n"
+            .formatted(headings, positions[0], positions[1])
+            .getBytes(Charset.forName(encoding)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          windows-1252 | time,lat,lon,Höhe    | 47°03’N,8°18’E,1 | 47°03’18”N,8°18’25.2”E,1
+          windows-1251 | время,широта,долгота | 47.05,8.3        | 47.055,8.307
+          windows-1254 | zaman,enlem,boylam,Hız | 47.05,8.3,1    | 47.055,8.307,1
+          windows-1256 | الوقت,خط العرض,خط الطول | 47.05,8.3      | 47.055,8.307
+          UTF-16LE     | time,lat,lon         | 47.05,8.3        | 47.055,8.307
+          """)
+  void trackIsDrawnIfItsEncodingMakesNoDifference(
+      String encoding, String headings, String first, String second) {
+    assertSamplePositions(readSaved(encoding, headings, first, second));
+  }
+
+  @Test
+  void trackIsNotDrawnIfItsEncodingDecidesTheHemispheres() {
+    String position = "12.05,76.9,ю.ш.,з.д.";
+    EvidenceTrack track = readSaved("windows-1251", "time,lat,lon,С/Ю,В/З", position, position);
+
+    assertThat(track.points()).isEmpty();
+    assertThat(String.valueOf(track.fault())).contains("UTF-8");
   }
 
   @Test

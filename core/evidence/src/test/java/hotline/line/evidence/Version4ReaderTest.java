@@ -96,6 +96,9 @@ class Version4ReaderTest {
           airspace, airspace/typed/TransverseMercator, de0d2e65
           airspace, airspace/typed/TypedNumber, 1c206dea
           airspace, airspace/typed/TextNormaliser, d83e62bb
+          airspace, airspace/typed/Typed, e02b177a
+          airspace, airspace/Position, 101813b
+          airspace, airspace/Ellipsoid, c3d7b9ab
           text, text/XmlFiles, 883a2794
           """)
   void classThatTheReaderUsesIsUnchanged(String module, String name, String expected)

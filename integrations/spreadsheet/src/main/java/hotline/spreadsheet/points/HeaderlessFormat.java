@@ -29,8 +29,8 @@ enum HeaderlessFormat {
   private static final Pattern NAVMAP_TYPE =
       Pattern.compile(
           "Addon|Airport|Airstrip|Bookmark|Building|Cabin|Closed|DME|Flag|Helipad|History|Landform"
-              + "|Lighthouse|Location|Logbook|Marker|Mountain|NDB|Obstacle|Other|POI|Park|Pin"
-              + "|Seaport|Settlement|TACAN|Unknown|VOR|VORDME|VORTAC|VRP|Water|Waypoint");
+              + "|Lighthouse|Location|Logbook|Marker|Mountain|NDB|Obstacle|Oil Platform|Other|POI"
+              + "|Park|Pin|Radio Range|Seaport|Settlement|TACAN|Unknown|VOR|VORDME|VORTAC|VRP|Water|Waypoint");
 
   /** Little Navmap exports at least this many columns, and reads files with fewer. */
   private static final int NAVMAP_COLUMNS = 12;
@@ -56,11 +56,13 @@ enum HeaderlessFormat {
     Predicate<List<String>> hasDegrees =
         row ->
             DEGREES.matcher(cell(row, lat)).matches() && DEGREES.matcher(cell(row, lon)).matches();
-    // A first row of unknown headings could put the longitude first.
+    // A row of unknown headings could put the longitude first.
     boolean isDecimal =
-        hasDegrees.test(rows.getFirst())
+        rows.stream()
+                .takeWhile(hasDegrees.negate())
+                .allMatch(row -> cell(row, lat).chars().noneMatch(Character::isLetter))
             && most(rows, row -> hasDegrees.test(row) && DECIMAL.matcher(cell(row, lat)).matches())
-            && rows.stream().noneMatch(row -> isBeyond90(cell(row, lat)));
+            && rows.stream().noneMatch(row -> canOnlyBeLongitude(cell(row, lat)));
     return switch (this) {
       case SEEYOU -> most(rows, row -> cell(row, lat).matches("\\d{4}\\.\\d+[NS]"));
       case LITTLE_NAVMAP ->
@@ -76,13 +78,15 @@ enum HeaderlessFormat {
                   row ->
                       DECIMAL.matcher(row.getFirst()).matches()
                           || DEGREES.matcher(cell(row, 1)).matches());
-      case GARMIN_POI -> isDecimal && rows.stream().anyMatch(row -> isBeyond90(cell(row, lon)));
+      case GARMIN_POI ->
+          isDecimal && rows.stream().anyMatch(row -> canOnlyBeLongitude(cell(row, lon)));
     };
   }
 
-  private static boolean isBeyond90(String cell) {
-    return DEGREES.matcher(cell).matches()
-        && Math.abs(Double.parseDouble(cell.replace(',', '.'))) > 90;
+  private static boolean canOnlyBeLongitude(String cell) {
+    double degrees =
+        DEGREES.matcher(cell).matches() ? Math.abs(Double.parseDouble(cell.replace(',', '.'))) : 0;
+    return degrees > 90 && degrees <= 180;
   }
 
   private static boolean most(List<List<String>> rows, Predicate<List<String>> condition) {

@@ -38,16 +38,22 @@ final class ListLayout {
   private static final Pattern LOCATION_HEADING = Pattern.compile("location");
   private static final Pattern VIA_HEADING = Pattern.compile("via");
   private static final Pattern LETTERED = Pattern.compile("[\\d.]+[NSEW]");
+  private static final Pattern DECIMAL_DEGREES = Pattern.compile("[-+]?\\d\\d?[.,]\\d+");
 
   /** Stands for a table whose headings differ from those of the first. No row of it is read. */
-  static final ListLayout OTHER_TABLE = new ListLayout(0, List.of(), -1, null);
+  static final ListLayout OTHER_TABLE = new ListLayout(0, List.of(), -1, null, Sentence.EMPTY);
 
   private final int width;
   private final List<Integer> names;
   private final int via;
   private final @Nullable PositionColumns positions;
 
-  private ListLayout(int width, List<Integer> names, int via, @Nullable PositionColumns positions) {
+  /** Says which column gives the names, if its heading does not; otherwise empty. */
+  final Sentence note;
+
+  private ListLayout(
+      int width, List<Integer> names, int via, @Nullable PositionColumns positions, Sentence note) {
+    this.note = note;
     this.width = width;
     this.names = names;
     this.via = via;
@@ -80,9 +86,39 @@ final class ListLayout {
                 .limit(1)
                 .toList();
     int via = columnOf(table, VIA_HEADING).orElse(-1);
-    return names.isEmpty() || (positions == null && via < 0)
-        ? Optional.empty()
-        : Optional.of(new ListLayout(table.width(), names, via, positions));
+    if (positions == null && via < 0) {
+      return Optional.empty();
+    }
+    if (!names.isEmpty()) {
+      return Optional.of(new ListLayout(table.width(), names, via, positions, Sentence.EMPTY));
+    }
+    // Under any other heading, the names must precede the position. Remarks usually follow it.
+    return IntStream.range(0, table.width())
+        .takeWhile(column ->
+            positions != null
+                && !positions.readsWhole(column)
+                && !positions.degreeColumns().contains(column))
+        .filter(column -> !table.heading(column).isEmpty() && holdsNames(column, below))
+        .mapToObj(column ->
+            new ListLayout(
+                table.width(),
+                List.of(column),
+                via,
+                positions,
+                Sentence.of("points.names-from", table.heading(column))))
+        .findFirst()
+        .filter(layout -> below.stream().anyMatch(layout::isPoint));
+  }
+
+  /** Returns whether a column has a different word in most rows. */
+  private static boolean holdsNames(int column, List<List<String>> rows) {
+    long count =
+        rows.stream()
+            .map(row -> cell(row, column))
+            .filter(it -> it.chars().anyMatch(Character::isLetter))
+            .distinct()
+            .count();
+    return 2 * count > rows.size();
   }
 
   private static Optional<Integer> columnOf(TableSample table, Pattern heading) {
@@ -94,7 +130,10 @@ final class ListLayout {
 
   /** Returns the names that a row gives, best first. */
   List<String> namesIn(List<String> cells) {
-    return names.stream().map(column -> cell(cells, column)).filter(it -> !it.isEmpty()).toList();
+    return names.stream()
+        .map(column -> cell(cells, column))
+        .filter(it -> it.chars().anyMatch(Character::isLetterOrDigit))
+        .toList();
   }
 
   boolean isPoint(List<String> cells) {
@@ -122,12 +161,15 @@ final class ListLayout {
   }
 
   /**
-   * Returns whether a separator within a name or a number may have moved the coordinates. Those
-   * with the letters of their hemispheres cannot be mistaken, and SeeYou often has further cells.
+   * Returns whether a further or a missing separator may have moved the coordinates. Those with the
+   * letters of their hemispheres cannot be mistaken, and SeeYou often has further cells.
    */
   private boolean mayBeShifted(List<String> cells) {
     List<Integer> degrees = positions == null ? List.of() : positions.degreeColumns();
-    return cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())
+    int first = degrees.stream().min(Integer::compare).orElse(0);
+    boolean lacksCell =
+        cells.size() < width && DECIMAL_DEGREES.matcher(cell(cells, first - 1)).matches();
+    return (lacksCell || cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty()))
         && (degrees.isEmpty()
             || !degrees.stream().allMatch(it -> LETTERED.matcher(cell(cells, it)).matches()));
   }

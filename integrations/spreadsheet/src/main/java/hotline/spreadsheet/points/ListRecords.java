@@ -56,7 +56,7 @@ final class ListRecords {
     int attempts = 0;
     for (int i = first + 1; i < Math.min(lines.size(), first + LINES_PER_RECORD_MAX); i++) {
       String line = lineAt(i);
-      if (isPoint.test(split(line, true).orElseThrow())) {
+      if (!closesQuote(line) && isPoint.test(split(line, true).orElseThrow())) {
         break;
       }
       text.append('\n').append(line);
@@ -72,6 +72,14 @@ final class ListRecords {
       }
     }
     return split(lineAt(first), true).orElseThrow();
+  }
+
+  /** Returns whether the first cell of a line ends with a quote that the line does not open. */
+  private boolean closesQuote(String line) {
+    int quote = line.indexOf('"');
+    return quote > 0
+        && line.indexOf(separator) == quote + 1
+        && line.chars().filter(each -> each == '"').count() % 2 == 1;
   }
 
   /**

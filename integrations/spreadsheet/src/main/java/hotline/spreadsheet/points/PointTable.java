@@ -25,7 +25,7 @@ import org.apache.commons.csv.CSVFormat;
  * A list of points as delimited text.
  *
  * @param rows every row below the headings, including those that cannot be used
- * @param note how a list without headings was read; otherwise empty
+ * @param note how a list without the usual headings was read; otherwise empty
  */
 public record PointTable(List<PointRow> rows, Sentence note) {
   private static final int TITLE_ROWS_MAX = 100;
@@ -61,7 +61,7 @@ public record PointTable(List<PointRow> rows, Sentence note) {
           var records = new ListRecords(lines, separator, start.get(i).line());
           var _ = records.next(_ -> false);
           return new PointTable(
-              readRows(records, layout.get(), start.get(i).cells()), Sentence.EMPTY);
+              readRows(records, layout.get(), start.get(i).cells()), layout.get().note);
         }
       }
     }
@@ -119,7 +119,7 @@ public record PointTable(List<PointRow> rows, Sentence note) {
           layout = first;
           continue;
         }
-        if (!rows.isEmpty() && PositionColumns.areNamedIn(record.cells())) {
+        if (!rows.isEmpty() && beginsOtherTable(record, headings)) {
           // The rows of a further table must not be read by the columns of this one.
           layout = ListLayout.OTHER_TABLE;
           row = layout.read(record.line(), "", record.cells());
@@ -136,6 +136,14 @@ public record PointTable(List<PointRow> rows, Sentence note) {
     return chooseNames(rows, names);
   }
 
+  private static boolean beginsOtherTable(Row row, List<String> headings) {
+    return PositionColumns.areNamedIn(row.cells())
+        || (row.filledCount() > 1
+            && headings.stream()
+                .anyMatch(
+                    it -> !it.isEmpty() && row.cells().stream().anyMatch(it::equalsIgnoreCase)));
+  }
+
   private static boolean mayBeHeading(String cell) {
     return cell.isEmpty() || cell.chars().anyMatch(Character::isLetter) || cell.length() == 1;
   }
@@ -145,21 +153,25 @@ public record PointTable(List<PointRow> rows, Sentence note) {
     Map<String, Integer> counts = new HashMap<>();
     rows.forEach(row -> counts.merge(row.name(), 1, Integer::sum));
     List<PointRow> chosen = new ArrayList<>();
-    for (int i = 0; i < rows.size(); i++) {
+    boolean isBelowAllPoints = true;
+    for (int i = rows.size() - 1; i >= 0; i--) {
       PointRow row = rows.get(i);
       boolean isType =
-          counts.getOrDefault(row.name(), 0) > PointApi.NAMESAKES_MAX && names.get(i).size() > 1;
+          counts.getOrDefault(row.name(), 0)
+                  > Math.clamp(rows.size() / 2, 2, PointApi.NAMESAKES_MAX)
+              && names.get(i).size() > 1;
       String name = isType ? names.get(i).get(1) : row.name();
       boolean isTotal =
           TOTAL.matcher(Words.fold(name)).matches()
               && (!IDENTIFIER.matcher(name).matches()
-                  || (i == rows.size() - 1 && names.get(i).size() == 1));
+                  || (isBelowAllPoints && names.get(i).size() == 1));
+      isBelowAllPoints &= isTotal || row.fault() != null;
       chosen.add(
           isTotal
               ? PointRow.unusable(row.line(), name, Sentence.of("points.total"))
               : new PointRow(row.line(), name, row.position(), row.via(), row.fault()));
     }
-    return chosen;
+    return chosen.reversed();
   }
 
   private static BadInput tooLong() {

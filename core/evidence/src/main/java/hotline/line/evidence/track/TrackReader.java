@@ -3,9 +3,11 @@ package hotline.line.evidence.track;
 import hotline.line.disclosure.EvidencePart;
 import hotline.line.evidence.track.EvidenceTrack.Form;
 import hotline.text.BadInput;
+import hotline.text.EncodedText;
 import hotline.text.Sentence;
 import hotline.text.TextDecoder;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.Charset;
+import java.util.List;
 import java.util.Optional;
 
 /** Reads the track in an evidence file. The file may be hostile, and never causes an exception. */
@@ -27,11 +29,21 @@ public final class TrackReader {
     if (file.length > FILE_BYTES_MAX) {
       return TOO_LARGE;
     }
-    // Nobody can be asked about a sealed file. A track needs only ASCII and the degree sign.
-    String text =
-        TextDecoder.decodeReplacing(
-            file,
-            TextDecoder.isUnicode(file) ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
+    // Nobody can be asked about the encoding of a sealed file, so it must make no difference.
+    List<EvidenceTrack> readings =
+        EncodedText.of(file).map(EncodedText::choices).orElse(List.of("UTF-8")).stream()
+            .map(encoding -> TextDecoder.decodeReplacing(file, Charset.forName(encoding)))
+            .distinct()
+            .map(TrackReader::read)
+            .filter(track -> track.form() != Form.UNKNOWN)
+            .toList();
+    if (readings.stream().map(EvidenceTrack::points).distinct().count() > 1) {
+      return EvidenceTrack.unreadable(Sentence.of("track-file.encoding"), Form.TRACK);
+    }
+    return readings.isEmpty() ? UNKNOWN_FORMAT : readings.getFirst();
+  }
+
+  private static EvidenceTrack read(String text) {
     try {
       Optional<EvidenceTrack> track =
           GpxTrack.isGpx(text)

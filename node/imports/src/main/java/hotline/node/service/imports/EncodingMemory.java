@@ -36,9 +36,16 @@ public final class EncodingMemory {
             "Delete it, and choose the encodings again.");
   }
 
-  /** Returns the encoding of a file if its known words rule out every other reading. */
+  /**
+   * Returns the encoding of a file if it was answered before, or its known words rule out every
+   * other reading.
+   */
   public synchronized Optional<String> recall(EncodedText text) {
     Map<String, String> stored = read();
+    String answer = stored.get(keyOf(text));
+    if (answer != null) {
+      return Optional.of(answer);
+    }
     List<String> known =
         longWordsOf(text).stream().filter(it -> stored.containsKey(keyOf(it))).toList();
     String knownText = String.join(" ", known);
@@ -62,6 +69,7 @@ public final class EncodingMemory {
   public synchronized void remember(EncodedText text, String encoding) {
     SequencedMap<String, String> stored = read();
     longWordsOf(text).forEach(word -> stored.putLast(keyOf(word), encoding));
+    stored.putLast(keyOf(text), encoding);
     while (stored.size() > WORDS_MAX) {
       stored.pollFirstEntry();
     }
@@ -74,6 +82,11 @@ public final class EncodingMemory {
 
   private static List<String> longWordsOf(EncodedText text) {
     return text.words().stream().filter(word -> word.length() >= WORD_BYTES_MIN).toList();
+  }
+
+  /** Identifies the file itself, whose words may all be too short to be remembered. */
+  private static String keyOf(EncodedText text) {
+    return keyOf(text.length() + " " + text.words());
   }
 
   private static String keyOf(String word) {

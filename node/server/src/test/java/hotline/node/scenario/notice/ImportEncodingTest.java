@@ -122,6 +122,15 @@ class ImportEncodingTest {
   }
 
   @Test
+  void answerIsRememberedForAFileThatHasOnlyShortWords() {
+    assertSucceeded(load("Юг", "windows-1251", "windows-1251"));
+
+    assertThat(load("Юг", "windows-1251", null).sentence().toString())
+        .contains("read as windows-1251");
+    assertThat(load("Юг+ALPHA", "windows-1251", null).done()).isFalse();
+  }
+
+  @Test
   void wordThatTwoCodePagesShareDoesNotDecideBetweenThem() {
     assertSucceeded(load("Brücke+Höhe", "windows-1252", "windows-1252"));
 
