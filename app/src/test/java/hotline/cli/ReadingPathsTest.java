@@ -76,6 +76,7 @@ class ReadingPathsTest {
           entry(ItemKind.UNRELIABLE_TRAFFIC, "todo.unreliable"),
           entry(ItemKind.UNDECLARED_FLIGHT, "todo.undeclared"),
           entry(ItemKind.SUSPENSION, "todo.suspended"),
+          entry(ItemKind.ANNOUNCED_SUSPENSION, "todo.will-suspend"),
           entry(ItemKind.RESTORATION, "todo.restored"),
           entry(ItemKind.OFFER, "todo.offer"),
           entry(ItemKind.UNRECORDED_SUSPENSION, "todo.unrecorded.suspended"),

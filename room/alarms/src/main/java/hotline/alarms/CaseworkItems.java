@@ -3,6 +3,7 @@ package hotline.alarms;
 import hotline.api.alarm.TodoSection;
 import hotline.api.query.CaseworkApi.WaitingItem;
 import hotline.api.query.CaseworkApi.WaitingKind;
+import hotline.api.query.CaseworkApi.WaitingStep;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
 import hotline.api.query.TodoItem.Rank;
@@ -25,7 +26,8 @@ final class CaseworkItems {
   }
 
   private static TodoItem toItem(WaitingItem item) {
-    boolean isOffer = item.kind() == WaitingKind.OFFER_ACCEPTED;
+    boolean isOffer =
+        item.kind() == WaitingKind.OFFER_ACCEPTED || item.kind() == WaitingKind.OFFER_FAILED;
     boolean isOutcome = item.step().isOutcome();
     // Each kind and each outcome has its own group, so that many of one cannot hide the others.
     String group =
@@ -33,7 +35,8 @@ final class CaseworkItems {
     TodoItem waiting =
         TodoItem.of(ItemKind.CASEWORK, "casework-" + group + ":" + item.id(), item, titleOf(item))
             .withParty(item.party());
-    // An accepted offer changes what may fly, whereas the other items can wait for office hours.
+    // The outcome of an offer decides what may fly, whereas the other items can wait for office
+    // hours.
     return isOffer
         ? waiting.withRank(Rank.STANDING)
         : waiting.inSection(isOutcome ? TodoSection.INFORMATION : TodoSection.AWAITING_ANSWER);
@@ -44,6 +47,10 @@ final class CaseworkItems {
     String reference = item.reference();
     return switch (item.kind()) {
       case OFFER_ACCEPTED -> Sentence.of("waiting.offer-accepted", party);
+      case OFFER_FAILED ->
+          item.step() == WaitingStep.LAPSED
+              ? Sentence.of("waiting.offer-lapsed")
+              : Sentence.of("waiting.offer-refused", party);
       case BREACH ->
           switch (item.step()) {
             case ANSWER -> Sentence.of("waiting.breach", party);

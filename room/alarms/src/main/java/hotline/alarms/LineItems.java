@@ -4,7 +4,6 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.alarm.WarningKind;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
-import hotline.api.query.TodoItem.Rank;
 import hotline.api.query.TodoItem.State;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.OfferState;
@@ -63,30 +62,25 @@ final class LineItems {
     return line.parties().stream().noneMatch(Views.PartyStatus::own);
   }
 
-  /**
-   * Returns whether a status takes effect in the future. One that is effective from its signing has
-   * already begun, even if the party's clock is ahead of this node's.
-   */
-  private boolean takesEffectLater(Views.PartyStatus party) {
-    Instant effective = party.effective();
-    return effective != null && effective.isAfter(context.now()) && !effective.equals(party.said());
-  }
-
   private void addStatusItems(Views.PartyStatus party) {
     String name = TitleNames.party(party.party());
-    boolean wholeLine = party.state() == PartyState.SUSPENDED;
+    List<TermsViews.ChannelWord> announced = suspensionsOf(party, false);
+    announced.forEach(this::addAnnouncementItem);
+    // The view of a party that has no status in effect shows the one that it has announced.
+    boolean wholeLine =
+        party.state() == PartyState.SUSPENDED
+            && announced.stream().noneMatch(each -> each.statementId().equals(party.statementId()));
     boolean part = party.parts().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);
     if (wholeLine) {
-      boolean later = takesEffectLater(party);
-      Sentence title = Sentence.of(later ? "todo.will-suspend" : "todo.suspended", name);
       items.add(
-          suspensionItem(party, party.statementId() + "-" + later, title)
-              .withRank(later ? Rank.DUE : Rank.STANDING)
+          suspensionItem(party, party.statementId() + "-false", Sentence.of("todo.suspended", name))
               .withRaised(party.said())
               .withTime(party.effective())
               .withStatement(party.statementId()));
     } else if (part) {
-      Optional<TermsViews.ChannelWord> latest = latestSuspension(party);
+      // The last one in the record counts, because a start may be backdated.
+      Optional<TermsViews.ChannelWord> latest =
+          suspensionsOf(party, true).stream().reduce((_, later) -> later);
       String id = latest.map(TermsViews.ChannelWord::statementId).orElse(party.party());
       items.add(
           suspensionItem(party, id, Sentence.of("todo.suspended.part", name))
@@ -109,17 +103,30 @@ final class LineItems {
     return party.own() ? item.withState(State.QUIET) : item;
   }
 
-  /**
-   * Returns the party's last suspension in the record. Its start is not compared, because it may be
-   * backdated or come from a clock that was set back.
-   */
-  private Optional<TermsViews.ChannelWord> latestSuspension(Views.PartyStatus party) {
+  /** Adds an item with the key that {@link UnrecordedItems} uses, so that it sounds only once. */
+  private void addAnnouncementItem(TermsViews.ChannelWord suspension) {
+    boolean wholeLine = UnrecordedItems.isWholeLine(suspension);
+    TodoItem item =
+        TodoItem.of(
+                ItemKind.ANNOUNCED_SUSPENSION,
+                "suspended:" + suspension.statementId() + "-true",
+                suspension,
+                Sentence.of(
+                    wholeLine ? "todo.will-suspend" : "todo.will-suspend.part",
+                    TitleNames.party(suspension.party())))
+            .withParty(suspension.party())
+            .withRaised(suspension.said())
+            .withTime(suspension.effective())
+            .withStatement(suspension.statementId());
+    items.add(suspension.own() ? item.withState(State.QUIET) : item);
+  }
+
+  /** Returns the party's suspensions that are in effect, or else those that it has announced. */
+  private List<TermsViews.ChannelWord> suspensionsOf(Views.PartyStatus party, boolean inEffect) {
     return context.api().partyStatus().statusDeclarations().stream()
-        .filter(word ->
-            word.party().equals(party.party())
-                && word.counts()
-                && word.state() == PartyState.SUSPENDED)
-        .reduce((_, later) -> later);
+        .filter(each -> each.party().equals(party.party()) && each.counts() == inEffect)
+        .filter(each -> each.state() == PartyState.SUSPENDED)
+        .toList();
   }
 
   private void addOfferItem(Views.Offer offer) {

@@ -71,7 +71,7 @@ final class UnrecordedItems {
     return isWholeLine(Objects.requireNonNull(item.subjectAs(Unrecorded.class).status()));
   }
 
-  private static boolean isWholeLine(TermsViews.ChannelWord status) {
+  static boolean isWholeLine(TermsViews.ChannelWord status) {
     return status.scope().zone() == null && status.scope().category() == null;
   }
 

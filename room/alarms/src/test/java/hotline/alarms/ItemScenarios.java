@@ -211,6 +211,11 @@ final class ItemScenarios {
           listing("undeclaredFlights", sample(FlightAttentionApi.UndeclaredFlight.class))
               .silencedBySource(listing("undeclaredFlights"));
       case SUSPENSION -> south("state", PartyState.SUSPENDED);
+      case ANNOUNCED_SUSPENSION ->
+          listing(
+              "statusDeclarations",
+              sample(
+                  TermsViews.ChannelWord.class, "party", "south", "state", PartyState.SUSPENDED));
       case RESTORATION -> south("restored", NOW);
       case OFFER -> listing("offers", sample(Views.Offer.class, "state", OfferState.OPEN));
       case UNRECORDED_SUSPENSION ->

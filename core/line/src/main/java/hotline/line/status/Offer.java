@@ -77,6 +77,17 @@ public record Offer(
     return timeUs > lapsesUs;
   }
 
+  /**
+   * Returns whether the offer's time has run out before anything else ended it. A node withdraws
+   * its party's offers when they expire, so such a withdrawal counts as a lapse.
+   */
+  public boolean hasLapsedUnanswered(long nowUs) {
+    return end == null
+        ? isLapsedAt(nowUs)
+        : end.ending() == Ending.LAPSED
+            || (end.ending() == Ending.WITHDRAWN && isLapsedAt(end.timeUs()));
+  }
+
   /** Returns the given party's acceptance of this offer, if there is one. */
   public Optional<Acceptance> acceptanceBy(String acceptingParty) {
     return acceptances.stream().filter(each -> each.party().equals(acceptingParty)).findFirst();

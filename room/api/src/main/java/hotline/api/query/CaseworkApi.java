@@ -110,7 +110,9 @@ public interface CaseworkApi {
     INCIDENT,
     CASE,
     TERMS,
-    OFFER_ACCEPTED
+    OFFER_ACCEPTED,
+    /** An offer to restore the line that was refused, or that lapsed without an answer. */
+    OFFER_FAILED
   }
 
   /**

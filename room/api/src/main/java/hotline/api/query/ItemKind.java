@@ -35,6 +35,7 @@ import hotline.api.view.KeepOutViews.KeepOut;
 import hotline.api.view.MessagingViews.Message;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.api.view.StripViews;
+import hotline.api.view.TermsViews.ChannelWord;
 import hotline.api.view.Views.Offer;
 import hotline.api.view.Views.Outbox;
 import hotline.api.view.Views.PartyStatus;
@@ -271,6 +272,11 @@ public enum ItemKind {
       UndeclaredFlight.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, ACKNOWLEDGEMENT),
   /** A suspension of the line or of a part of it. This party's own suspension is silent. */
   SUSPENSION(PartyStatus.class, PagingTopic.SUSPENSION, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /**
+   * A suspension that takes effect later. It sounds again, as a {@code SUSPENSION}, at that time.
+   */
+  ANNOUNCED_SUSPENSION(
+      ChannelWord.class, PagingTopic.SUSPENSION, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   RESTORATION(PartyStatus.class, PagingTopic.OTHER, STANDING, MINOR, UNACCEPTED, ACKNOWLEDGEMENT),
   OFFER(Offer.class, PagingTopic.OTHER, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
   /** An offer that waits for another party's answer. */

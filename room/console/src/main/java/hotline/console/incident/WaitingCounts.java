@@ -39,7 +39,7 @@ public record WaitingCounts(List<WaitingItem> items) {
       case INCIDENT -> "incidents";
       case CASE -> "group";
       case TERMS -> "terms";
-      case OFFER_ACCEPTED -> "status";
+      case OFFER_ACCEPTED, OFFER_FAILED -> "status";
     };
   }
 

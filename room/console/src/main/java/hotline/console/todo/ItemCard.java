@@ -225,6 +225,7 @@ public final class ItemCard {
       case UNRELIABLE_TRAFFIC -> ofSubject(page, item, "todo/unreliable", "traffic");
       case UNDECLARED_FLIGHT -> ofSubject(page, item, "todo/undeclared", "flight");
       case SUSPENSION, RESTORATION -> ofSubject(page, item, "todo/status", "party");
+      case ANNOUNCED_SUSPENSION -> ofSubject(page, item, "todo/announced", "suspension");
       case OFFER -> ofSubject(page, item, "todo/offer", "offer");
       case WAITING_OFFER ->
           link(page, Format.userText(item.subjectAs(Views.Offer.class).words()), "/status");
@@ -313,7 +314,7 @@ public final class ItemCard {
         switch (item.kind()) {
           case BREACH -> list + "#b-" + item.id();
           case INCIDENT, CASE -> list + "/" + item.reference();
-          case TERMS, OFFER_ACCEPTED -> list;
+          case TERMS, OFFER_ACCEPTED, OFFER_FAILED -> list;
         };
     String text = item.subject().replace('\n', ' ');
     return new Template(

@@ -15,6 +15,7 @@ import hotline.api.view.AnswerWord;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.PartyState;
 import hotline.api.view.StripViews;
+import hotline.api.view.TermsViews;
 import hotline.api.view.Views;
 import hotline.console.ConsoleClient;
 import hotline.console.FakeLine;
@@ -224,7 +225,23 @@ class TodoListTest {
   void immediateSuspensionIsInEffectEvenIfThePartysClockIsAhead() {
     Instant ahead = Samples.NOW.plusSeconds(90);
     line.parties.add(suspendedParty("east", ahead, ahead));
-    line.parties.add(suspendedParty("west", ahead, Samples.NOW));
+    Views.PartyStatus west = suspendedParty("west", ahead, Samples.NOW);
+    line.parties.add(west);
+    line.channelWords.add(
+        new TermsViews.ChannelWord(
+            "west",
+            false,
+            new Views.Scope(null, null),
+            PartyState.SUSPENDED,
+            ahead,
+            Samples.NOW,
+            null,
+            "",
+            Samples.statementId('w'),
+            true,
+            false,
+            List.of()));
+    assertThat(new ConsoleClient(line).fetchHtml("/todo")).doesNotContain("West has suspended");
     assertThat(findSidebarItem("East has suspended the line").rank())
         .isEqualTo(TodoItem.Rank.STANDING);
     assertThat(findSidebarItem("West will suspend the line").rank()).isEqualTo(TodoItem.Rank.DUE);

@@ -346,24 +346,26 @@ final class WaitingItemSearch {
     return Merkle.plain(outcome.getBytes(StandardCharsets.UTF_8)).hex();
   }
 
-  /** Adds an offer that binds this party because another party's acceptance completed it. */
+  /** Adds the outcome of an offer that this party has made or accepted, unless it caused that. */
   private void searchOffer(Offer offer) {
+    boolean isOwn = offer.party().equals(party);
+    if (!isOwn && offer.acceptances().stream().noneMatch(each -> each.party().equals(party))) {
+      return;
+    }
+    var failed = new Matter(WaitingKind.OFFER_FAILED, "");
+    String id = offer.id().toString();
     Offer.End end = offer.end();
-    boolean bindsUs =
-        offer.party().equals(party)
-            || offer.acceptances().stream().anyMatch(each -> each.party().equals(party));
-    if (bindsUs
-        && end != null
-        && end.ending() == Offer.Ending.ACCEPTED
-        && isRecent(end.timeUs())
-        && !end.by().equals(party)) {
-      add(
-          new Matter(WaitingKind.OFFER_ACCEPTED, ""),
-          WaitingStep.AGREED,
-          offer.id().toString(),
-          end.by(),
-          offer.words(),
-          null);
+    if (offer.hasLapsedUnanswered(nowUs)) {
+      if (isRecent(offer.lapsesUs())) {
+        add(failed, WaitingStep.LAPSED, id, offer.party(), offer.words(), null);
+      }
+    } else if (end != null && isRecent(end.timeUs()) && !end.by().equals(party)) {
+      if (end.ending() == Offer.Ending.ACCEPTED) {
+        var accepted = new Matter(WaitingKind.OFFER_ACCEPTED, "");
+        add(accepted, WaitingStep.AGREED, id, end.by(), offer.words(), null);
+      } else if (end.ending() == Offer.Ending.REFUSED) {
+        add(failed, WaitingStep.VETOED, id, end.by(), end.reason(), null);
+      }
     }
   }
 

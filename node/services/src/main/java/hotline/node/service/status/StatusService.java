@@ -277,12 +277,10 @@ public final class StatusService implements LineQueries.OfferQueries {
           new MessagingViews.PartyAnswer(
               end.by(), AnswerWord.REFUSE, end.reason(), Micros.toInstant(end.timeUs())));
     }
-    String state = offer.isLapsedAt(nowUs) ? "LAPSED" : "OPEN";
-    if (end != null) {
-      // A node withdraws its party's offers when they expire, so show such a withdrawal as a lapse.
-      boolean lapsed = end.ending() == Offer.Ending.WITHDRAWN && offer.isLapsedAt(end.timeUs());
-      state = (lapsed ? Offer.Ending.LAPSED : end.ending()).name();
-    }
+    OfferState state =
+        offer.hasLapsedUnanswered(nowUs)
+            ? OfferState.LAPSED
+            : end == null ? OfferState.OPEN : OfferState.valueOf(end.ending().name());
     StatementId counteredOfferId = offer.counters();
     return new Views.Offer(
         offer.id().toString(),
@@ -292,7 +290,7 @@ public final class StatusService implements LineQueries.OfferQueries {
         offer.words(),
         Micros.toInstant(offer.saidUs()),
         Micros.toInstant(offer.lapsesUs()),
-        OfferState.valueOf(state),
+        state,
         answers,
         ConditionText.toView(offer.scope()),
         counteredOfferId == null ? null : counteredOfferId.toString());
