@@ -1,17 +1,16 @@
-<%-- Items of a handover, each with the same timer as its card. --%>
+<%-- Items of a handover, each with the timer of its card, its text, and a link to where it is dealt with. --%>
 @import hotline.api.query.TodoItem
-@import hotline.console.present.KeepOutPhrases
 @import hotline.console.todo.ItemCard
+@import hotline.console.watch.Briefing
 @param hotline.console.page.PageContext page
 @param java.util.List<TodoItem> items
 @if(!items.isEmpty())
   <ul class="rules">
     @for(var item : items)
-      !{var area = ItemCard.keepOutAreaOf(item);}
-      <li>
-        ${ItemCard.title(page, item)}
+      <li data-key="${item.key()}">
+        <a href="${Briefing.addressOf(page, item)}">${ItemCard.title(page, item)}</a>
         @if(item.time() != null)<span class="soft">· @template.todo.timer(page, item)</span>@endif
-        @if(area != null)<br>${page.localise(KeepOutPhrases.inOneLine(area, page.now()))}@endif
+        <div>${Briefing.textOf(page, item)}</div>
       </li>
     @endfor
   </ul>

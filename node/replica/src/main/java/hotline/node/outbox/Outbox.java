@@ -34,7 +34,10 @@ public final class Outbox implements Closeable {
   /** The statements that are waiting to be recorded. Guarded by this object's lock. */
   private final OutboxQueue waitingQueue;
 
-  private Outbox(FramedFile file, OutboxQueue waitingQueue) {
+  private final WaitingWatches watches;
+
+  private Outbox(FramedFile file, OutboxQueue waitingQueue, WaitingWatches watches) {
+    this.watches = watches;
     this.file = file;
     this.waitingQueue = waitingQueue;
   }
@@ -44,6 +47,11 @@ public final class Outbox implements Closeable {
    * removed from it.
    */
   public static Outbox open(Path path) throws IOException {
+    return open(path, new WaitingWatches());
+  }
+
+  /** Works like {@link #open(Path)}, and keeps {@code watches} up to date. */
+  public static Outbox open(Path path, WaitingWatches watches) throws IOException {
     FramedFile.OpenedFile opened = FramedFile.open(path);
     OutboxQueue waitingQueue = new OutboxQueue();
     for (byte[] frame : opened.contents()) {
@@ -53,7 +61,8 @@ public final class Outbox implements Closeable {
             path + " contains data that this version cannot read; use the version that wrote it");
       }
     }
-    Outbox outbox = new Outbox(opened.file(), waitingQueue);
+    Outbox outbox = new Outbox(opened.file(), waitingQueue, watches);
+    outbox.publishWatches();
     if (opened.contents().size() > waitingQueue.size()) {
       outbox.compactFile();
     }
@@ -61,8 +70,17 @@ public final class Outbox implements Closeable {
   }
 
   /** Returns a placeholder for an unusable outbox, which rejects all statements. */
-  public static Outbox unavailable(Path path) throws IOException {
-    return new Outbox(FramedFile.unavailable(path), new OutboxQueue());
+  public static Outbox unavailable(Path path, WaitingWatches watches) throws IOException {
+    return new Outbox(FramedFile.unavailable(path), new OutboxQueue(), watches);
+  }
+
+  /** Returns the waiting changes of the watch. A placeholder has those of the last open outbox. */
+  public WaitingWatches watches() {
+    return watches;
+  }
+
+  private synchronized void publishWatches() {
+    watches.replaceWith(waitingQueue.stream().map(WaitingStatement::statement));
   }
 
   /**
@@ -145,6 +163,9 @@ public final class Outbox implements Closeable {
         file.enqueue(
             StatementFrames.encode(FRAME_TYPE_ADDED, statement.bytes()), previousWriteTicket);
     ticket.ifPresent(queued -> waitingQueue.add(new WaitingStatement(statement, queued, null)));
+    if (ticket.isPresent() && WaitingWatches.isWatchStatement(statement)) {
+      publishWatches();
+    }
     return ticket;
   }
 
@@ -166,6 +187,7 @@ public final class Outbox implements Closeable {
             original.ticket());
     ticket.ifPresent(
         queued -> waitingQueue.replace(id, new WaitingStatement(replacement, queued, original)));
+    publishWatches();
     return ticket;
   }
 
@@ -191,6 +213,7 @@ public final class Outbox implements Closeable {
       } else {
         waitingQueue.replace(lost.statement().id(), original);
       }
+      publishWatches();
     }
   }
 
@@ -209,8 +232,12 @@ public final class Outbox implements Closeable {
    * the host then recognises it as a duplicate.
    */
   public synchronized boolean removeFinishedStatement(StatementId id) throws IOException {
+    boolean changesWatch = findWaiting(id).filter(WaitingWatches::isWatchStatement).isPresent();
     if (!waitingQueue.remove(id)) {
       return false;
+    }
+    if (changesWatch) {
+      publishWatches();
     }
     FramedFile.WriteTicket _ = file.enqueue(StatementFrames.encode(FRAME_TYPE_REMOVED, id.bytes()));
     return true;

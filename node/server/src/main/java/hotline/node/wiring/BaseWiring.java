@@ -8,6 +8,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.message.OpenUrgentMessages;
+import hotline.node.outbox.WaitingWatches;
 import hotline.node.peer.AbortableTransport;
 import hotline.node.peer.HttpPeerTransport;
 import hotline.node.peer.PeerTransport;
@@ -39,6 +40,7 @@ record BaseWiring(
     UrgentLane urgent,
     MessageLedger ledger,
     LocalRecord placeholder,
+    WaitingWatches waitingWatches,
     OpenUrgentMessages urgentMessages,
     KeepOutService keepOuts,
     ReloadableTerrain terrain,
@@ -71,6 +73,7 @@ record BaseWiring(
         urgent,
         ledger,
         placeholder,
+        waitingWatches,
         urgentMessages,
         keepOuts,
         terrain,

@@ -20,6 +20,7 @@ import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.ledger.MessageLedger;
 import hotline.node.message.OpenUrgentMessages;
+import hotline.node.outbox.WaitingWatches;
 import hotline.node.own.PrivateStore;
 import hotline.node.peer.AbortableTransport;
 import hotline.node.peer.HttpPeerTransport;
@@ -209,6 +210,7 @@ final class NodeWiring implements Closeable {
               urgent,
               ledger,
               placeholder,
+              new WaitingWatches(),
               new OpenUrgentMessages(
                   config.party(),
                   config.mode(),

@@ -139,7 +139,7 @@ final class RecordWiring implements Closeable {
         localRecord,
         recordKeyring,
         openHostOrFollower(dataFolder, localRecord, recordKeyring),
-        resources.register(Outbox.open(dataFolder.resolve("outbox"))),
+        resources.register(Outbox.open(dataFolder.resolve("outbox"), base.waitingWatches())),
         resources.register(OfflineTransferStore.open(dataFolder.resolve("stick"))),
         resources.register(DirectStore.open(dataFolder.resolve("direct"))));
   }
@@ -151,7 +151,7 @@ final class RecordWiring implements Closeable {
         base.placeholder(),
         base.keyring(),
         UNAVAILABLE_SUBMITTER,
-        resources.register(Outbox.unavailable(dataFolder.resolve("outbox"))),
+        resources.register(Outbox.unavailable(dataFolder.resolve("outbox"), base.waitingWatches())),
         resources.register(OfflineTransferStore.unavailable(dataFolder.resolve("stick"))),
         resources.register(DirectStore.withoutFile(dataFolder.resolve("direct"))));
   }

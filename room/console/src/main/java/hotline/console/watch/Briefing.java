@@ -1,19 +1,33 @@
 package hotline.console.watch;
 
 import hotline.api.RefusedException;
+import hotline.api.query.CaseworkApi.WaitingItem;
+import hotline.api.query.HealthApi.HealthCheck;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
+import hotline.api.view.FlightViews;
+import hotline.api.view.KeepOutViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews.Message;
+import hotline.api.view.TermsViews;
+import hotline.api.view.Views;
 import hotline.api.view.traffic.EncounterViews.EncounterFinding;
 import hotline.api.view.traffic.EncounterViews.LoggedEncounter;
+import hotline.console.message.MessageText;
+import hotline.console.page.ConditionFields;
+import hotline.console.page.Format;
+import hotline.console.page.Html;
 import hotline.console.page.PageContext;
+import hotline.console.page.Template;
+import hotline.console.present.KeepOutPhrases;
+import hotline.console.todo.ItemCard;
 import hotline.text.BadInput;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Selects what an officer who takes over must know first. */
@@ -55,6 +69,45 @@ public final class Briefing {
         || (item.subject() instanceof Message message
             && message.kind().isInEffectUntilLifted()
             && message.understood().lifted() == null);
+  }
+
+  /**
+   * Returns what an item says besides its title. It has no buttons, because it stands in a form.
+   */
+  public static Html textOf(PageContext page, TodoItem item) {
+    return switch (item.subject()) {
+      case Message message when item.flood() == null ->
+          new Template(
+              "message/content",
+              Map.of(
+                  "page",
+                  page,
+                  "message",
+                  message,
+                  "words",
+                  new MessageText(page, message).freeText()));
+      case KeepOutViews.KeepOut keepOut ->
+          page.localise(KeepOutPhrases.inOneLine(keepOut.area(), page.now()));
+      case FlightViews.Conflict _ -> ItemCard.conflictSummary(page, item);
+      case Views.Trouble warning -> page.localise(warning.sentence());
+      case HealthCheck check -> page.localise(check.problem());
+      case Views.Offer offer -> Format.userText(offer.words());
+      case Views.PartyStatus party
+          when party.parts().isEmpty() && ConditionFields.hasOwnText(party) ->
+          Format.userText(party.words());
+      case TermsViews.ChannelWord status -> Format.userText(status.words());
+      case WaitingItem waiting -> Format.userText(waiting.subject());
+      case null, default -> Html.empty();
+    };
+  }
+
+  /** Returns the page that shows an item in full, which for most kinds is the to-do list. */
+  public static String addressOf(PageContext page, TodoItem item) {
+    if (item.subject() instanceof Message message) {
+      return page.messageUrl(message.id());
+    }
+    String selection = ItemCard.selectionKey(item);
+    return selection == null ? "/todo" : "/?view=map&select=" + selection;
   }
 
   /** Returns the latest DISTRESS of any party since {@code from}. */

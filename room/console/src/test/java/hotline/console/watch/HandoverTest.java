@@ -55,6 +55,8 @@ class HandoverTest {
             "Question not yet delivered to South",
             "Conflict",
             "The line test is overdue")
+        .containsPattern("(?s)<a href=\"/messages/" + query.id() + "\">((?!</li>).)*Yours\\?")
+        .contains("Not proven.")
         .containsPattern("name=\"openItems\" value=\"[0-9a-f]{64}\"");
   }
 

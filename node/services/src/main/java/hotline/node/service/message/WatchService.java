@@ -15,6 +15,7 @@ import hotline.line.watch.Watch;
 import hotline.node.base.Micros;
 import hotline.node.facts.RecordFacts;
 import hotline.node.message.StatementText;
+import hotline.node.outbox.WaitingWatches;
 import hotline.node.record.LocalRecord;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
@@ -28,11 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which officer is on watch at each post, and executes the requests to take or hand over a
- * watch.
+ * watch. This party's own changes count as soon as they are signed; see {@link WaitingWatches}.
  */
 public final class WatchService implements LineQueries.WatchQueries {
   private final SigningContext context;
@@ -51,17 +53,17 @@ public final class WatchService implements LineQueries.WatchQueries {
     this.record = record;
   }
 
-  /** A post defined in the terms, and its current watch. */
-  private record PostWithWatch(String party, String post, Optional<Watch> watch) {}
-
   @Override
   public List<MessagingViews.Watch> watch() {
     RecordFacts facts = context.view().facts();
     List<MessagingViews.Watch> all = new ArrayList<>();
     for (PartyTerms party : facts.keys().terms().map(Terms::parties).orElse(List.of())) {
       for (String post : party.posts()) {
-        Optional<Watch> watch = facts.watchAt(party.party(), post, nodeMode());
-        all.add(toWatchView(new PostWithWatch(party.party(), post, watch)));
+        MessagingViews.Watch watch = recordedWatch(facts, party.party(), post);
+        for (WaitingWatches.Change change : waitingChanges(party.party(), post)) {
+          watch = after(change, watch);
+        }
+        all.add(watch);
       }
     }
     return List.copyOf(all);
@@ -80,28 +82,56 @@ public final class WatchService implements LineQueries.WatchQueries {
     return watch().stream().filter(each -> each.party().equals(context.party())).toList();
   }
 
-  private MessagingViews.Watch toWatchView(PostWithWatch post) {
-    return post.watch()
+  private MessagingViews.Watch recordedWatch(RecordFacts facts, String party, String post) {
+    return facts
+        .watchAt(party, post, nodeMode())
         .map(known ->
             new MessagingViews.Watch(
-                post.party(),
-                post.post(),
+                party,
+                post,
                 known.officer(),
                 Micros.toInstant(known.sinceUs()),
                 known.handingTo(),
                 known.handingTo() == null ? null : signingTimeOfEntry(known.index()),
                 known.open().stream().map(StatementId::toString).toList(),
-                noteOf(post)))
-        .orElse(
-            new MessagingViews.Watch(post.party(), post.post(), null, null, null, null, List.of()));
+                noteOf(party, post)))
+        .orElse(new MessagingViews.Watch(party, post, null, null, null, null, List.of()));
   }
 
-  private @Nullable String noteOf(PostWithWatch post) {
-    return notes == null
-            || !post.party().equals(context.party())
-            || context.view().pastInstant().isPresent()
-        ? null
-        : notes.find(nodeMode().name(), post.post()).orElse(null);
+  private boolean isOwnAndPresent(String party) {
+    return party.equals(context.party()) && context.view().pastInstant().isEmpty();
+  }
+
+  private List<WaitingWatches.Change> waitingChanges(String party, String post) {
+    return isOwnAndPresent(party) ? context.outbox().watches().at(post, nodeMode()) : List.of();
+  }
+
+  /** Returns a watch as it will be once a change has been recorded. */
+  private MessagingViews.Watch after(WaitingWatches.Change change, MessagingViews.Watch watch) {
+    Instant signed = Micros.toInstant(change.signedUs());
+    String party = watch.party();
+    return switch (change.body()) {
+      case WatchBody.Take(String post, String officer) ->
+          new MessagingViews.Watch(
+              party, post, officer, signed, null, null, watch.open(), noteOf(party, post));
+      case WatchBody.Handover _ when watch.officer() == null -> watch;
+      case WatchBody.Handover(String post, String successor, var open) ->
+          new MessagingViews.Watch(
+              party,
+              post,
+              watch.officer(),
+              watch.since(),
+              successor,
+              signed,
+              open.stream().map(StatementId::toString).toList(),
+              noteOf(party, post));
+    };
+  }
+
+  private @Nullable String noteOf(String party, String post) {
+    return notes != null && isOwnAndPresent(party)
+        ? notes.find(nodeMode().name(), post).orElse(null)
+        : null;
   }
 
   private @Nullable Instant signingTimeOfEntry(long index) {
@@ -144,10 +174,11 @@ public final class WatchService implements LineQueries.WatchQueries {
     if (!VisibleText.isBlank(requestedName)) {
       return requestedName.strip();
     }
-    return record
-        .facts()
-        .watchAt(context.party(), post, nodeMode())
-        .map(Watch::officer)
+    return context.outbox().watches().at(post, nodeMode()).reversed().stream()
+        .flatMap(each ->
+            each.body() instanceof WatchBody.Take take ? Stream.of(take.officer()) : Stream.empty())
+        .findFirst()
+        .or(() -> record.facts().watchAt(context.party(), post, nodeMode()).map(Watch::officer))
         .filter(name -> !VisibleText.isBlank(name))
         .orElse(context.config().officer());
   }
@@ -170,11 +201,8 @@ public final class WatchService implements LineQueries.WatchQueries {
       return missingOfficerRefusal();
     }
     boolean handedOver =
-        record
-            .facts()
-            .watchAt(context.party(), post, nodeMode())
-            .filter(watch -> watch.handingTo() != null)
-            .isPresent();
+        ownPartyWatches().stream()
+            .anyMatch(each -> each.post().equals(post) && each.handingTo() != null);
     return handedOver && openItemsUnread
         ? Reply.refused(RefusalCodes.OPEN_ITEMS_NOT_READ, Sentence.of("handover.not-read"))
         : context.statements().submit(new WatchBody.Take(post, officer.strip()));
