@@ -1,5 +1,6 @@
 package hotline.console;
 
+import hotline.api.RecordUnavailableException;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
 import hotline.api.access.Rights;
@@ -41,6 +42,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -184,9 +186,23 @@ public final class Console implements Pages {
     return request.forPage(page, request.form(), request.upload());
   }
 
+  /** Renders a page, and begins again without the record if a part of the page finds it closed. */
   private Response renderPage(Request request, @Nullable FormResult result) {
+    try {
+      return renderPage(request, result, apiFor(request));
+    } catch (RuntimeException e) {
+      // The template engine wraps the exception once for each enclosing template.
+      if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+          .noneMatch(RecordUnavailableException.class::isInstance)) {
+        throw e;
+      }
+      return renderPage(request, result, api.fromMemory());
+    }
+  }
+
+  private Response renderPage(Request request, @Nullable FormResult result, LineApi source) {
     PageContext context =
-        PageContext.forPresent(apiFor(request), request, result, screenState)
+        PageContext.forPresent(source, request, result, screenState)
             .withAdminLinks(adminPages.isPermitted(request.visitor()));
     if (adminPages.serves(request.path())) {
       return renderInFrame(

@@ -2,6 +2,8 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.RecordUnavailableException;
+import hotline.api.view.FlightViews;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
 import hotline.text.Sentence;
@@ -22,7 +24,14 @@ class UrgentOnlyTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"/", "/status", "/notices/N-0412", "/record", "/?at=2026-11-22T19:04:05Z"})
+      strings = {
+        "/",
+        "/flights",
+        "/status",
+        "/notices/N-0412",
+        "/record",
+        "/?at=2026-11-22T19:04:05Z"
+      })
   void pageExplainsWhatIsUnavailable(String address) {
     assertThat(screen.fetchHtml(address)).doesNotContain(CLOSURE_REASON);
     line.recordClosedReason = CLOSURE_REASON;
@@ -60,5 +69,19 @@ class UrgentOnlyTest {
         assertThat(screen.fetchHtml("/messages/new?kind=" + kind.word())).doesNotContain(fault);
       }
     }
+  }
+
+  @Test
+  void recordThatClosesWhileTheBoardIsRenderedIsExplained() {
+    FakeLine closing =
+        new FakeLine() {
+          @Override
+          public synchronized List<FlightViews.Notice> notices(boolean all) {
+            recordClosedReason = CLOSURE_REASON;
+            throw new RecordUnavailableException(Sentence.verbatim(CLOSURE_REASON));
+          }
+        };
+    assertThat(new ConsoleClient(closing).fetchHtml("/flights"))
+        .contains(CLOSURE_REASON, "are NOT shown");
   }
 }
