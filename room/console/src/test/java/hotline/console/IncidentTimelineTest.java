@@ -8,6 +8,8 @@ import hotline.api.view.AnswerWord;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.casefile.CaseViews;
+import hotline.api.view.casefile.MotionSort;
+import hotline.api.view.casefile.MotionState;
 import hotline.console.incident.IncidentPicture;
 import hotline.console.incident.IncidentTimeline;
 import hotline.console.incident.PartyTracks;
@@ -151,6 +153,62 @@ class IncidentTimelineTest {
     assertThat(names).filteredOn(name -> name.contains("Claim · narrowed")).hasSize(1);
   }
 
+  @Test
+  void otherPartysFlightAtTheClosestPointIsOnTheTimeline() {
+    assertThat(flightNames(timelineWithPassAt(47.1).rows()))
+        .anyMatch(name -> name.contains("0287"));
+    assertThat(flightNames(timelineWithPassAt(47.1).otherRows()))
+        .noneMatch(name -> name.contains("0287"));
+    assertThat(flightNames(timelineWithPassAt(45).otherRows()))
+        .anyMatch(name -> name.contains("0287"));
+  }
+
+  private static IncidentTimeline timelineWithPassAt(double lat) {
+    Instant at = Samples.todayAt("14:16:00");
+    Instant later = at.plusSeconds(20);
+    var east =
+        List.of(
+            new SealedTrack.Point(at, lat, 8.58, 20_000.0),
+            new SealedTrack.Point(later, lat, 8.62, 20_000.0));
+    var west =
+        List.of(
+            new SealedTrack.Point(at, lat, 8.62, 20_000.0),
+            new SealedTrack.Point(later, lat, 8.58, 20_000.0));
+    var tracks =
+        List.of(
+            new SealedTrack("E-1", "DLH4YK", "", east), new SealedTrack("E-2", "SOU7", "", west));
+    return new IncidentPicture(
+            pageOf(new FakeLine()),
+            incidentAbout(List.of("N-0412"), List.of(), List.of()),
+            List.of(new PartyTracks("north", true, tracks, 0, List.of())))
+        .timeline();
+  }
+
+  @Test
+  void declineIsShownWithItsReasonAndLeadsToItsFinding() {
+    CaseViews.Incident sample = SampleDisputes.incident();
+    CaseViews.Exhibit claim = sample.exhibits().getLast();
+    var finding =
+        new CaseViews.Motion(
+            sample.by(),
+            MotionSort.FINDING,
+            "North turned.",
+            MotionState.OPEN,
+            List.of(),
+            List.of(),
+            List.of(),
+            null,
+            null,
+            false,
+            List.of(new CaseViews.Decline(claim.by(), "We did not.")));
+    var incident = incidentAbout(List.of("N-0412"), List.of(claim), List.of(finding));
+    assertThat(IncidentTimeline.of(pageOf(new FakeLine()), incident, List.of(), List.of()).rows())
+        .filteredOn(row -> row.name().toPlainText().startsWith("E-1 Declined to sign the finding"))
+        .singleElement()
+        .returns("We did not.", IncidentTimeline.Row::description)
+        .returns("#m-" + sample.by().id(), IncidentTimeline.Row::url);
+  }
+
   private static List<String> namesOnSampleTimeline(List<SealedTrack> tracks) {
     var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     PageContext page = PageContext.forPresent(new FakeLine(), request, null, new ScreenState());
@@ -175,30 +233,34 @@ class IncidentTimelineTest {
   }
 
   private static IncidentTimeline timelineOfIncidentAbout(FakeLine line, List<String> references) {
-    CaseViews.Incident sample = SampleDisputes.incident();
-    var incident =
-        new CaseViews.Incident(
-            sample.reference(),
-            sample.by(),
-            sample.title(),
-            Samples.todayAt("14:15:00"),
-            Samples.todayAt("14:20:00"),
-            null,
-            null,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            references,
-            sample.closings());
-    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
     return IncidentTimeline.of(
-        PageContext.forPresent(line, request, null, new ScreenState()),
-        incident,
+        pageOf(line), incidentAbout(references, List.of(), List.of()), List.of(), List.of());
+  }
+
+  private static PageContext pageOf(FakeLine line) {
+    var request = new Pages.Request("GET", "/", Map.of(), Map.of(), "token", Map.of());
+    return PageContext.forPresent(line, request, null, new ScreenState());
+  }
+
+  private static CaseViews.Incident incidentAbout(
+      List<String> references, List<CaseViews.Exhibit> exhibits, List<CaseViews.Motion> findings) {
+    CaseViews.Incident sample = SampleDisputes.incident();
+    return new CaseViews.Incident(
+        sample.reference(),
+        sample.by(),
+        sample.title(),
+        Samples.todayAt("14:15:00"),
+        Samples.todayAt("14:20:00"),
+        null,
+        null,
         List.of(),
-        List.of());
+        exhibits,
+        List.of(),
+        List.of(),
+        findings,
+        List.of(),
+        references,
+        sample.closings());
   }
 
   private static List<String> flightNames(List<IncidentTimeline.Row> rows) {

@@ -77,7 +77,7 @@ record FlightAsDeclared(FlightViews.Notice flight, List<FlightViews.Volume> volu
             .toList());
   }
 
-  private boolean isNear(SealedTrack.Point event) {
+  boolean isNear(SealedTrack.Point event) {
     FlightViews.Band band = flight.band();
     Double feet = event.feet();
     if (feet != null

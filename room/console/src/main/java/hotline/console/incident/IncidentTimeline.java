@@ -3,6 +3,7 @@ package hotline.console.incident;
 import hotline.api.input.FamiliarNotation;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.FlightViews;
+import hotline.api.view.MessageKind;
 import hotline.api.view.MessageRelevance;
 import hotline.api.view.MessagingViews;
 import hotline.api.view.casefile.CaseViews;
@@ -31,7 +32,8 @@ import java.util.stream.Stream;
  * The timeline of an incident. Each row states whether it is a plan, a party's statement or an
  * observation, because only the last says where an aircraft was.
  *
- * @param rows the incident's own flights, messages, exhibits and tracks
+ * @param rows the incident's own flights, messages, exhibits and tracks, and the flights of other
+ *     parties that may have been involved
  * @param otherRows the other flights and messages of that period
  * @param omittedRowCount the number of rows that are omitted
  * @param subjects the references of the flights involved, and of everything else that the incident
@@ -106,9 +108,7 @@ public record IncidentTimeline(
     rows.addAll(FlightRows.of(page, flights, earliest, to));
     named.forEach(message -> rows.addAll(rowsOf(page, message)));
     List<MessagingViews.Message> messages = new ArrayList<>(named);
-    incident
-        .exhibits()
-        .forEach(each -> rows.add(toRow(page, exhibitLabel(incident.exhibits(), each), each)));
+    incident.exhibits().forEach(each -> rows.add(toRow(page, incident, each)));
     Stream.of(incident.agreed(), incident.differing(), incident.findings())
         .flatMap(List::stream)
         .forEach(motion -> rows.add(toRow(page, motion)));
@@ -135,9 +135,22 @@ public record IncidentTimeline(
                 Comparator.comparing(
                     flight -> Duration.between(incident.from(), flight.start()).abs()))
             .toList();
+    Set<String> inConflict =
+        messages.stream()
+            .filter(each -> each.kind() == MessageKind.CONFLICT)
+            .flatMap(each -> each.notices().stream())
+            .collect(Collectors.toSet());
+    List<FlightViews.Notice> counterparts =
+        otherFlights.stream()
+            .filter(flight -> mayBeOtherAircraft(flight, incident, readings, inConflict))
+            .limit(OTHER_FLIGHTS_MAX)
+            .toList();
+    rows.addAll(FlightRows.of(page, counterparts, earliest, to));
+    List<FlightViews.Notice> unrelated = new ArrayList<>(otherFlights);
+    unrelated.removeAll(counterparts);
     List<Row> others =
         new ArrayList<>(
-            FlightRows.of(page, otherFlights.stream().limit(OTHER_FLIGHTS_MAX).toList(), from, to));
+            FlightRows.of(page, unrelated.stream().limit(OTHER_FLIGHTS_MAX).toList(), from, to));
     otherMessages.stream().limit(ROWS_MAX).forEach(message -> others.addAll(rowsOf(page, message)));
     if (incident.refers().isEmpty()
         && flights.isEmpty()
@@ -153,7 +166,7 @@ public record IncidentTimeline(
         limitAndSort(others),
         Math.max(0, rows.size() - ROWS_MAX)
             + Math.max(0, others.size() - ROWS_MAX)
-            + Math.max(0, otherFlights.size() - OTHER_FLIGHTS_MAX)
+            + Math.max(0, unrelated.size() - OTHER_FLIGHTS_MAX)
             + Math.max(0, otherMessages.size() - ROWS_MAX),
         Stream.concat(
                 flights.stream().map(FlightViews.Notice::reference), incident.refers().stream())
@@ -162,6 +175,25 @@ public record IncidentTimeline(
         flights,
         otherFlights,
         messages);
+  }
+
+  /**
+   * Returns whether another party's flight was due at the time of the incident, and either was
+   * declared at its closest point or conflicted with one of its flights. This node does not know
+   * the call sign of such a flight, so it cannot match the flight with a track.
+   */
+  private static boolean mayBeOtherAircraft(
+      FlightViews.Notice flight,
+      CaseViews.Incident incident,
+      List<IncidentPicture.Reading> readings,
+      Set<String> inConflict) {
+    var declared = new FlightAsDeclared(flight, flight.volumes());
+    return !flight.own()
+        && !flight.start().isAfter(incident.to())
+        && !flight.end().isBefore(incident.from())
+        && (inConflict.contains(flight.entity())
+            || inConflict.contains(flight.reference())
+            || readings.stream().anyMatch(each -> declared.isNear(each.pass().closest().first())));
   }
 
   /**
@@ -279,8 +311,19 @@ public record IncidentTimeline(
     return "E-" + (exhibits.indexOf(exhibit) + 1);
   }
 
-  private static Row toRow(PageContext page, String label, Exhibit exhibit) {
+  private static Row toRow(PageContext page, CaseViews.Incident incident, Exhibit exhibit) {
     CaseViews.By by = exhibit.by();
+    String label = exhibitLabel(incident.exhibits(), exhibit);
+    for (CaseViews.Motion finding : incident.findings()) {
+      for (CaseViews.Decline each : finding.declines()) {
+        if (each.by().id().equals(by.id())) {
+          Html name = page.text("timeline.declined", label, finding.by().said());
+          String url = "#m-" + finding.by().id();
+          return new Row(
+              Basis.DECLARED, by.said(), by.said(), by.party(), url, name, each.reason());
+        }
+      }
+    }
     // A disclosed volume is a plan only if it matches what its party signed at the time. Any other
     // exhibit is a statement, made when it was signed.
     FlightViews.Volume volume = exhibit.holds() == DisclosureCheck.HOLDS ? exhibit.volume() : null;

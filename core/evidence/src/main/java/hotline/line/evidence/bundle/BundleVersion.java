@@ -25,7 +25,7 @@ public enum BundleVersion {
 
   /**
    * This version reads tracks as the page of an incident does, including minutes and seconds in
-   * their own columns.
+   * their own columns. Its report shows who has declined to sign a finding.
    */
   FIVE(5);
 

@@ -3,7 +3,9 @@ package hotline.line.evidence.bundle;
 import hotline.line.base.UtcText;
 import hotline.line.body.Body;
 import hotline.line.body.FileBody;
+import hotline.line.body.IncidentBody;
 import hotline.line.body.MotionBody;
+import hotline.line.casefile.incident.FindingDecline;
 import hotline.record.statement.StatementId;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +49,7 @@ final class MotionsReport {
     List<String> actions = new ArrayList<>();
     TreeSet<String> signers = new TreeSet<>(List.of(motionEntry.party()));
     actions.add(describeAction(motionEntry, "signed by putting it"));
+    TreeSet<String> decliners = new TreeSet<>();
     String endState = "";
     for (BundleEntry each : bundle.entries()) {
       Body otherBody = each.isAccepted() ? each.body().orElse(null) : null;
@@ -66,14 +69,39 @@ final class MotionsReport {
       } else if (otherBody instanceof FileBody.Retract retract && retract.item().equals(id)) {
         endState = "taken back";
         actions.add(describeAction(each, "taken back: “" + retract.reason() + "”"));
+      } else if (otherBody instanceof IncidentBody.Claim claim
+          && bundle.index().version().isAtLeast(BundleVersion.FIVE)
+          && body instanceof IncidentBody.Finding
+          && claim.incident().filter(body.file()::equals).isPresent()
+          && !each.party().equals(motionEntry.party())
+          && FindingDecline.reasonIn(claim, id).isPresent()
+          && !isTakenBack(bundle, each)) {
+        String reason = FindingDecline.reasonIn(claim, id).orElseThrow();
+        decliners.add(each.party());
+        actions.add(describeAction(each, "declined to sign: “" + reason + "”"));
       }
     }
+    decliners.removeAll(signers);
+    String openState = decliners.isEmpty() ? "open" : "declined by " + String.join(", ", decliners);
     boolean signedByAll = signers.containsAll(bundle.parties().partiesAt(motionEntry.index()));
     return new MotionRow(
         motionEntry,
         body,
-        !endState.isEmpty() ? endState : signedByAll ? "signed by all" : "open",
+        !endState.isEmpty() ? endState : signedByAll ? "signed by all" : openState,
         actions);
+  }
+
+  /** Returns whether a claim has been retracted, or replaced by a narrower one. */
+  private static boolean isTakenBack(CheckedBundle bundle, BundleEntry claim) {
+    return bundle.entries().stream()
+        .filter(BundleEntry::isAccepted)
+        .anyMatch(each ->
+            switch (each.body().orElse(null)) {
+              case FileBody.Retract retract -> retract.item().equals(claim.id());
+              case IncidentBody.Claim later ->
+                  later.narrows().filter(claim.id()::equals).isPresent();
+              case null, default -> false;
+            });
   }
 
   private static String describeTaskState(

@@ -6,6 +6,7 @@ import hotline.line.casefile.Motion;
 import hotline.record.statement.StatementId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A party's refusal to sign a finding. The rules have no statement for it, so it is a CLAIM with a
@@ -25,6 +26,17 @@ public record FindingDecline(Attribution said, String reason) {
     return PREFIX + reason + suffix(finding);
   }
 
+  /**
+   * Returns the reason with which a claim declines a finding, or empty if it says anything else.
+   */
+  public static Optional<String> reasonIn(IncidentBody.Claim claim, StatementId finding) {
+    String words = claim.words();
+    int end = words.length() - suffix(finding).length();
+    return words.startsWith(PREFIX) && words.endsWith(suffix(finding)) && end > PREFIX.length()
+        ? Optional.of(words.substring(PREFIX.length(), end))
+        : Optional.empty();
+  }
+
   private static String suffix(StatementId finding) {
     return " [" + finding + "]";
   }
@@ -34,18 +46,13 @@ public record FindingDecline(Attribution said, String reason) {
    * remains in the result after its party has signed the finding.
    */
   public static List<FindingDecline> findAll(IncidentFile file, Motion finding) {
-    String suffix = suffix(finding.id());
     List<FindingDecline> declines = new ArrayList<>();
     for (Exhibit each : file.exhibits()) {
       if (each.isInEffect()
           && each.content() instanceof IncidentBody.Claim claim
-          && claim.words().startsWith(PREFIX)
-          && claim.words().endsWith(suffix)
-          && claim.words().length() > PREFIX.length() + suffix.length()
           && !each.said().party().equals(finding.said().party())) {
-        String reason =
-            claim.words().substring(PREFIX.length(), claim.words().length() - suffix.length());
-        declines.add(new FindingDecline(each.said(), reason));
+        reasonIn(claim, finding.id())
+            .ifPresent(reason -> declines.add(new FindingDecline(each.said(), reason)));
       }
     }
     return declines;

@@ -169,7 +169,7 @@ public class BundleTest {
     }
   }
 
-  private static String readFileAsText(byte[] archive, String fileName) {
+  static String readFileAsText(byte[] archive, String fileName) {
     try {
       return new String(
           Archive.unpack(archive).getOrDefault(fileName, new byte[0]), StandardCharsets.UTF_8);

@@ -407,11 +407,33 @@ class JointInvestigationTest {
     assertThat(seen.findings().getFirst().state()).isEqualTo(MotionState.OPEN);
     assertThat(seen.findings().getFirst().standingDeclineBy(SOUTH).map(CaseViews.Decline::reason))
         .hasValue("See [our] tracks.");
+    awaitReportWith("declined by south", "south declined to sign: “See [our] tracks.”");
 
     submit(line.south(), new FileRequest.Agree(finding, null, null));
 
     assertThat(steps(line.north()))
         .contains(WaitingStep.AGREED)
         .doesNotContain(WaitingStep.DECLINED);
+    assertThat(awaitReportWith("signed by all")).doesNotContain("declined by");
+  }
+
+  @Test
+  void retractedDeclineLeavesTheFindingOpenInTheReport() {
+    String finding =
+        submit(line.north(), new IncidentRequest.Finding(incident, "South turned.", List.of()));
+    String decline = submit(line.south(), new IncidentRequest.Decline(finding, "We did not."));
+    submit(line.south(), new FileRequest.Retract(decline, "Sent in error."));
+    assertThat(awaitReportWith("Sent in error.")).doesNotContain("declined");
+  }
+
+  private String report() {
+    return BundleTest.tryExportBundle(line.north(), incident)
+        .map(archive -> BundleTest.readFileAsText(archive, "derived/report.html"))
+        .orElse("");
+  }
+
+  private String awaitReportWith(String... texts) {
+    line.waitUntil(() -> List.of(texts).stream().allMatch(report()::contains), "the report");
+    return report();
   }
 }
