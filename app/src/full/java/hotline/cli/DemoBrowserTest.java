@@ -57,6 +57,8 @@ class DemoBrowserTest {
           "RLF21 is told to wait",
           "north presses Take off at",
           "RLF21 has its new time",
+          "RLF22 leaves 12 minutes late",
+          "South's room learns that the late sortie now meets SOU10",
           "EAGLE8 is in its orbit",
           "north presses Check for all later legs too",
           "The climb of EAGLE8 must wait",

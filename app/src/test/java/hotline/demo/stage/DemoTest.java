@@ -41,7 +41,7 @@ class DemoTest {
     ChildProgram.ProcessResult result =
         new ChildProgram.ProcessResult(demo.onExit().join().exitValue(), output);
     assertThat(result.exitCode()).as(result.output()).isZero();
-    assertThat(result.output()).doesNotContain("FAILED").contains("63 of 63 checks passed");
+    assertThat(result.output()).doesNotContain("FAILED").contains("64 of 64 checks passed");
     assertThat(result.output())
         .containsSubsequence(
             "Open both duty rooms:  http://127.0.0.1:",
@@ -53,6 +53,7 @@ class DemoTest {
             "South has suspended the line",
             "The STOP still sounds in South's room",
             "RLF21 is told to wait",
+            "South's room learns that the late sortie",
             "The climb of EAGLE8 must wait",
             "South asks for everything",
             "South has suspended the line",

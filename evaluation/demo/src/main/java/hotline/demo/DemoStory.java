@@ -33,6 +33,7 @@ import hotline.demo.chapter.SummaryChapter;
 import hotline.demo.chapter.SuspensionChapter;
 import hotline.demo.chapter.TamperingChapter;
 import hotline.demo.chapter.TermsChapter;
+import hotline.demo.chapter.TrackedSortieChapter;
 import hotline.demo.chapter.TrafficChapter;
 import hotline.demo.stage.DemoSky;
 import java.nio.file.Path;
@@ -73,7 +74,7 @@ final class DemoStory {
       case SORTIES -> List.of(new SortiesChapter());
       case DISTRUST -> List.of(new DistrustChapter());
       case CHANGE -> List.of(new ChangeChapter(sky));
-      case READY -> List.of(new LateSortieChapter());
+      case READY -> List.of(new LateSortieChapter(), new TrackedSortieChapter(sky));
       case PASSING -> List.of(new PassingChapter(collision));
       case LEVELS -> List.of(new LevelsChapter());
       case CONFLICT -> List.of(new FirstConflictChapter(sky));

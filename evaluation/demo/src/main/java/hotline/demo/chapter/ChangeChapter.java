@@ -73,8 +73,8 @@ public final class ChangeChapter implements Chapter {
       acceptWait(demo, wait);
     } finally {
       // The flights would become overdue during the visitor's turn.
-      Housekeeping.endFlight(demo.north(), sortie);
-      Housekeeping.endFlight(demo.south(), obstacle);
+      Housekeeping.endFlightAndAircraft(sky, demo.north(), sortie, CALLSIGN);
+      Housekeeping.endFlightAndAircraft(sky, demo.south(), obstacle, OBSTACLE_CALLSIGN);
     }
   }
 

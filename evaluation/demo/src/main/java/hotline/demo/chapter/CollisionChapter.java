@@ -167,9 +167,13 @@ public final class CollisionChapter implements Chapter {
     };
   }
 
-  /** Waits until the alert has ended in both rooms, and returns when it last applied at North. */
-  Instant awaitEndOfAlerts() {
+  /** Waits until the alert has ended in both rooms. */
+  void awaitEndOfAlerts() {
     jets.forEach(jet -> jet.side().await("the alert has ended", () -> findAlert(jet).isEmpty()));
+  }
+
+  /** Returns when the alert last applied at North. */
+  Instant lastAlerted() {
     return alertsOf(jets.getFirst(), true)
         .map(TrafficViews.Alert::last)
         .findFirst()

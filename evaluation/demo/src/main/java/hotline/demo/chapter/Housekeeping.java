@@ -8,6 +8,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.ProximityRequest;
 import hotline.api.request.RecordRequest;
 import hotline.api.request.StatusRequest;
+import hotline.api.request.StripRequest;
 import hotline.api.request.TrafficRequest;
 import hotline.api.view.MessageKind;
 import hotline.api.view.MessagingViews;
@@ -90,6 +91,25 @@ public final class Housekeeping {
     if (!entity.isEmpty()) {
       Reply _ = side.client().submit(new NoticeRequest.ChangeState(entity, NoticeStatus.ENDED));
     }
+  }
+
+  /**
+   * Ends a flight and takes its aircraft out of the sky, where it would otherwise fly on without a
+   * flight. The aircraft is released first, so that its loss does not sound.
+   */
+  static void endFlightAndAircraft(DemoSky sky, DemoParty side, String entity, String callsign) {
+    endFlight(side, entity);
+    List<Long> strips =
+        side.client().ownAircraft().strips().stream()
+            .filter(strip -> strip.name().equals(callsign) && strip.canBeReleased())
+            .map(StripViews.AircraftStrip::number)
+            .toList();
+    if (!strips.isEmpty()) {
+      Reply _ =
+          side.client()
+              .submit(new StripRequest.Release(strips, DemoNames.DUTY_POST, side.officerName()));
+    }
+    sky.remove(callsign);
   }
 
   /** Confirms that a side's pilots have been told of the changes to their flights. */

@@ -35,13 +35,14 @@ public final class PassingChapter implements Chapter {
     Loss pass = collision.closestPoint();
     Instant closest = Instant.EPOCH.plus(pass.closestUs(), ChronoUnit.MICROS);
     demo.narrate("The jets are closest at " + QuantityText.formatTime(closest) + ".");
-    demo.show(
+    demo.showPassing(
         collision.onBothMaps(
             Caption.of(
                 "The map shows how the jets avoid each other.",
-                collision.describeManoeuvres() + ".")));
+                collision.describeManoeuvres() + ".")),
+        this::isOnMap);
     demo.awaitTime(closest.plus(TIME_TO_PART), "The jets pass each other…");
-    Instant shownUntil = collision.awaitEndOfAlerts().plus(OUTCOME_TIME);
+    collision.awaitEndOfAlerts();
     String vertical =
         pass.verticalFt() == 0 ? "" : " and " + QuantityText.formatFeet(pass.verticalFt());
     demo.showPassing(
@@ -50,7 +51,11 @@ public final class PassingChapter implements Chapter {
                 "The collision is averted. The jets passed about %d NM%s apart."
                     .formatted(Math.round(pass.horizontalMm() / MM_PER_NM), vertical),
                 "They needed 5 NM or 1,000 ft.")),
-        () -> Instant.now().isBefore(shownUntil));
+        this::isOnMap);
+  }
+
+  private boolean isOnMap() {
+    return Instant.now().isBefore(collision.lastAlerted().plus(OUTCOME_TIME));
   }
 
   @Override

@@ -82,7 +82,7 @@ public final class SortiesChapter implements Chapter {
     demo.showWhile(
         Caption.of(
                 "Meanwhile, each side declares its day.",
-                "Each has fighters, a tanker, transports, helicopters and a drone.")
+                "“Among ours” counts the conflicts between a side's own flights.")
             .showing(DemoNames.NORTH, RoomElements.BOARD_PATH)
             .showing(DemoNames.SOUTH, RoomElements.BOARD_PATH)
             .pointingAt(DemoNames.NORTH, RoomElements.FILLED_BOARD, ""),

@@ -93,6 +93,10 @@ public final class DemoContext {
    * the aircraft or the nodes, so the caption says so once {@code isCurrent} has become false.
    */
   public void showPassing(Caption caption, BooleanSupplier isCurrent) {
+    if (!isCurrent.getAsBoolean()) {
+      show(asEarlier(caption));
+      return;
+    }
     present(caption);
     CountDownLatch read = new CountDownLatch(1);
     try (ParallelCalls calls = new ParallelCalls(1)) {
@@ -102,16 +106,19 @@ public final class DemoContext {
     }
   }
 
+  /** Returns a caption whose subject has gone from the room. It points at the clock instead. */
+  private static Caption asEarlier(Caption caption) {
+    return Caption.of(
+            "Earlier: " + caption.title(),
+            caption.text() + " The room runs in real time, and no longer shows this.")
+        .pointingAt(Objects.requireNonNull(caption.pointer()).party(), RoomElements.CLOCK, "");
+  }
+
   private void markWhenOver(Caption caption, BooleanSupplier isCurrent, CountDownLatch read) {
     try {
       while (!read.await(PASSING_POLL_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
         if (!isCurrent.getAsBoolean()) {
-          String party = Objects.requireNonNull(caption.pointer()).party();
-          playback.show(
-              Caption.of(
-                      "Earlier: " + caption.title(),
-                      caption.text() + " The room runs in real time, and no longer shows this.")
-                  .pointingAt(party, RoomElements.MAP, ""));
+          playback.show(asEarlier(caption));
           return;
         }
       }

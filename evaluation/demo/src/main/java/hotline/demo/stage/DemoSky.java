@@ -97,6 +97,11 @@ public final class DemoSky implements AutoCloseable {
         address, (_, aircraft) -> new Aircraft(change.apply(aircraft.track()), aircraft.seenBy()));
   }
 
+  /** Removes the added aircraft that have this call sign. */
+  public void remove(String callsign) {
+    addedByAddress.values().removeIf(each -> each.track().callsign().equals(callsign));
+  }
+
   /** Removes all added aircraft. */
   public void removeAdded() {
     addedByAddress.clear();

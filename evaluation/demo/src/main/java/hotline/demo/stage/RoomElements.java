@@ -25,7 +25,9 @@ public final class RoomElements {
   public static final String LEVELS_PICTURE = "#main .level-picture";
   public static final String LEVELS_FINDING = "#allocation";
   public static final String LEVELS_BUTTON = "#main [data-key=levels] button";
+  public static final String CLOCK = "header .clock";
   public static final String MAP = "#map-pane";
+  public static final String STRIP = "#strip-rows > li";
   public static final String SIDE_VIEW = "#side-view";
   public static final String ALARM_BANNER = ".alarm-banner";
   public static final String ALARM_BUTTON = ".alarm-banner button";
