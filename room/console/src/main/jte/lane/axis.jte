@@ -1,4 +1,4 @@
-<%-- The heading of the lanes: the full hours, and the flag of the present. --%>
+<%-- The heading of the lanes: the round times and, below their labels, the pointer of the present. --%>
 @import hotline.console.present.SortieLegs
 @import static hotline.console.sideview.SideChart.percent
 @param hotline.console.page.PageContext page
@@ -9,9 +9,8 @@
     @for(var tick : axis.ticks())<text x="${percent(tick.position())}" y="50%" dy="4.5" text-anchor="middle">${tick.label()}</text>@endfor
     @if(axis.includesNow())
       <svg x="${percent(axis.x(axis.now()))}">
-        <line class="now" y1="5" y2="100%"/>
-        <rect class="flag" x="${axis.hasFlagBefore() ? -96 : 0}" y="3" width="96" height="20" rx="3"/>
-        <text class="on-flag" x="${axis.hasFlagBefore() ? -48 : 48}" y="17.5" text-anchor="middle">${hotline.console.page.Texts.plainText("board.now", SortieLegs.minuteOf(axis.now()))}</text>
+        <title>${hotline.console.page.Texts.plainText("board.now", SortieLegs.minuteOf(axis.now()))}</title>
+        <svg y="100%"><path class="flag" d="M-7-6H7L0 3z"/></svg>
       </svg>
     @endif
   </svg>

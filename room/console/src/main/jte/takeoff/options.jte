@@ -16,6 +16,7 @@
     !{boolean leads = proposes && option.equals(answer.options().getFirst()) && (canLeave || option.choice() != TakeOffChoice.NOW);}
     <div data-key="${answer.id() + ":" + option.choice()}">
       @template.part.form(form, css = "row", explain = false, body = @`
+        @template.part.boardFields(page, entity)
         @template.part.hidden(form, "answer", answer.id())
         @template.part.button(form, "choice", option.choice(), label = @`<span>${page.localise(option.words())}</span>`, css = leads ? "btn go" : "btn")
       `)

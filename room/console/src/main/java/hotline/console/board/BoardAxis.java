@@ -23,6 +23,8 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
   static final double LAST_POSITION = 89;
 
   private static final Duration LENGTH = Duration.ofMinutes(210);
+  private static final Duration LENGTH_MIN = Duration.ofMinutes(60);
+  private static final Duration LENGTH_STEP = Duration.ofMinutes(30);
   private static final Duration LENGTH_MAX = Duration.ofHours(24);
   private static final Duration PAST_SHOWN = Duration.ofMinutes(20);
 
@@ -38,26 +40,31 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
   /** The axis moves in these steps, so that the bars stand still between updates of a page. */
   private static final Duration STEP = Duration.ofMinutes(5);
 
-  private static final long[] TICK_STEPS_S = {3_600, 7_200, 10_800, 21_600};
+  private static final long[] TICK_STEPS_S = {900, 1_800, 3_600, 7_200, 10_800, 21_600};
   private static final int TICKS_MAX = 7;
+  private static final int TICKS_WITHIN_HOURS_MAX = 5;
 
-  /** The room that half of a tick's label needs, and that the flag of the present needs. */
+  /** The room that half of a tick's label needs. */
   private static final double TICK_ROOM = 3.5;
 
-  private static final double FLAG_ROOM = 16;
-
-  /** A full hour. Its label is empty where it has no room. */
+  /** A round time. Its label is empty where it has no room. */
   public record Tick(double position, String label) {}
 
   /**
-   * Returns the axis for a page of rows. With a selection, it spans three and a half hours that
-   * include the selected flight. Otherwise it is long enough, up to a day, for every row to begin
-   * on it.
+   * Returns the axis for a page of rows. If they all fit on less than three and a half hours, it is
+   * as short as they allow. Otherwise, with a selection, it spans that time and includes the
+   * selected flight. Without one, it is long enough, up to a day, for every row to begin on it.
    */
   public static BoardAxis of(PageContext page, List<Row> rows) {
     Instant now = page.now();
     Instant first = rows.stream().map(row -> firstShown(page, row)).min(naturalOrder()).orElse(now);
     Instant last = rows.stream().map(row -> firstShown(page, row)).max(naturalOrder()).orElse(now);
+    Instant ends = rows.stream().map(row -> row.flight().end()).reduce(now, BoardAxis::later);
+    for (var each = LENGTH_MIN; each.compareTo(LENGTH) < 0; each = each.plus(LENGTH_STEP)) {
+      if (!withPresent(first, now).plus(reachOf(each)).isBefore(ends)) {
+        return beginningAt(withPresent(first, now), each, now);
+      }
+    }
     Optional<Row> selected = rows.stream().filter(Row::isSelected).findFirst();
     if (selected.isPresent()) {
       Instant begins = firstShown(page, selected.get());
@@ -73,7 +80,7 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
     Instant from = withPresent(later(first, earliest), now);
     Duration length = LENGTH;
     while (length.compareTo(LENGTH_MAX) < 0 && from.plus(reachOf(length)).isBefore(to)) {
-      length = length.plusMinutes(30);
+      length = length.plus(LENGTH_STEP);
     }
     return beginningAt(from, length, now);
   }
@@ -123,7 +130,10 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
   public List<Tick> ticks() {
     long seconds = Duration.between(start, end).toSeconds();
     long step =
-        LongStream.of(TICK_STEPS_S).filter(it -> seconds <= it * TICKS_MAX).min().orElseThrow();
+        LongStream.of(TICK_STEPS_S)
+            .filter(it -> seconds <= it * (it < 3_600 ? TICKS_WITHIN_HOURS_MAX : TICKS_MAX))
+            .min()
+            .orElseThrow();
     return LongStream.iterate(
             Math.ceilDiv(start.getEpochSecond(), step) * step,
             second -> second < end.getEpochSecond(),
@@ -145,9 +155,7 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
   private boolean hasRoomForLabel(Instant tick) {
     double x = x(tick);
     double room = isSameDay(tick, now) ? TICK_ROOM : 2.5 * TICK_ROOM;
-    double flag = hasFlagBefore() ? x(now) - FLAG_ROOM : x(now);
-    boolean isCovered = includesNow() && x > flag - room && x < flag + FLAG_ROOM + room;
-    return !isCovered && x >= room && x <= 100 - room;
+    return x >= room && x <= 100 - room;
   }
 
   /** Formats the label at the end of a bar: a time, or a date if it is over 12 h off the axis. */
@@ -168,11 +176,6 @@ public record BoardAxis(Instant start, Instant end, Instant now) {
 
   public boolean includesNow() {
     return !now.isBefore(start) && !now.isAfter(end);
-  }
-
-  /** Returns whether the flag of the present has room before its line. */
-  public boolean hasFlagBefore() {
-    return x(now) >= FLAG_ROOM;
   }
 
   /** Returns the position of an instant, which may be outside the range of 0 to 100. */

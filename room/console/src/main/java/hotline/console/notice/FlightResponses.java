@@ -51,8 +51,8 @@ public final class FlightResponses {
           new FormResponse(
               FormResult.searched(Sentence.of("change.answered")),
               FlightBoard.originOf(page.request(), change.entity()));
-      case NoticeRequest.AcceptTakeOff accept ->
-          new FormResponse(named(page, page.findNotice(accept.entity()), reply), origin);
+      case NoticeRequest.AcceptTakeOff accept -> backAtOrigin(page, accept.entity(), reply);
+      case NoticeRequest.CorrectTakeOff time -> backAtOrigin(page, time.entity(), reply);
       case NoticeRequest.Scramble _ ->
           new FormResponse(
               named(
