@@ -6,7 +6,7 @@
 !{long offset = typed.matches("[0-9]{1,15}") ? Long.parseLong(typed) : 0;}
 !{var messages = page.api().messages().floodMessages(key, offset, size + 1);}
 <main class="page" id="main">
-  @template.part.pane("fl", page.text("message.flood.title"), flush = true, body = @`
+  @template.part.pane("fl", page.text("message.flood.title"), live = "flood", flush = true, body = @`
     <ol>
       @for(var message : messages.subList(0, Math.min(size, messages.size())))
         @template.message.item(page, message, false)

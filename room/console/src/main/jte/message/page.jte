@@ -37,7 +37,7 @@
     @if(!page.isReadOnly())@template.message.forms(page, text)@endif
     @template.incident.openFrom(page, "message:" + message.id())
   </div>
-  @template.part.pane("mm", page.text("message.map"), MapDrawing.ofMessage(page, message, flights).pane(), flush = true)
+  @template.part.pane("mm", page.text("message.map"), MapDrawing.ofMessage(page, message, flights).pane(), live = "message-map", flush = true)
   @if(!keepOut)
     <div class="wide">
       @template.notice.briefTable(page,

@@ -15,7 +15,7 @@
 !{var shift = page.form(NoticeRequest.Shift.class, notice.entity()).withFields("feet");}
 @template.part.pane("nw", page.text("flight.actions"), live = "actions", body = @`
   @if(flight.hasEnded())
-    <p class="soft" id="flight-ended">${page.text("flight.has-ended")}</p>
+    <p class="soft">${page.text("flight.has-ended")}</p>
   @else
     @if(notice.state() == NoticeStatus.ACCEPTED)@template.part.refused(page, LineAction.ACTIVATE, permissions)@endif
     @if((inConflict || !hotline.console.notice.FlightMeetings.unintendedOf(page, notice.entity()).isEmpty()) && permissions.allows(LineAction.MOVE))<div data-key="find">@template.notice.find(page, notice, answers)</div>@endif
@@ -51,8 +51,8 @@
     <p data-key="repeat"><a class="btn" href="${hotline.console.report.ReportPage.repeatUrl(notice.entity(), flight.start())}">${page.text("flight.repeat")}</a></p>
   @endif
 `)
-@if(!flight.hasEnded())
-  <div class="stack gap1 while-declared">
+<div class="contents casework" id="flight-forms" data-live>
+  @if(!flight.hasEnded())
     @template.part.pane("ns", page.text("flight.move"), body = @`
       <p>${page.text("notice.move.from", notice.version(), flight.levels(), flight.times())}</p>
       @if(permissions.allows(LineAction.MOVE))
@@ -70,5 +70,5 @@
     `)
     @template.takeoff.time(page, notice)
     @template.traffic.flownBy(page, notice)
-  </div>
-@endif
+  @endif
+</div>

@@ -6,7 +6,7 @@
   <div class="wide">@template.frame.search(page)</div>
   @for(var tab : Navigation.tabsFor(page))
     @if(!tab.path().equals("/"))
-      <ul class="pane">
+      <ul class="pane" id="pages-${tab.path().substring(1)}" data-live>
         @for(var entry : tab.entriesFor(page))
           <li><a href="${entry.path()}">${page.text(entry.labelKey())}@template.incident.badge(page, waiting, java.util.List.of(entry))</a></li>
         @endfor

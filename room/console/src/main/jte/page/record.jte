@@ -68,7 +68,7 @@
       </tr>
     @endfor
   `, none = page.text("page.empty"), aside = page.text("page.newest", range.recordSize()), live = "entries")
-  <p class="row">
+  <p class="row" id="entry-pages" data-live>
     @if(range.firstIndex() > 0)
       <a class="btn" href="/record?from=${range.previousPageStart()}">${page.text("record.earlier")}</a>
     @endif

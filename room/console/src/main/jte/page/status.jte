@@ -54,18 +54,20 @@
       @endif
     </div>
   </div>
-  @for(var offer : offers)
-    @if(offer.state() == OfferState.OPEN)<div class="wide">@template.status.offer(page, offer, offers)</div>@endif
-  @endfor
-  !{var earlier = offers.stream().filter(each -> each.state() != OfferState.OPEN).limit(12).toList();}
-  !{var last = page.view().partyStatus().entriesDuringLastSuspension().orElse(null);}
-  @if(last != null || !earlier.isEmpty() || !outside.again().isEmpty())
-    <details class="wide" id="earlier">
-      <summary>${page.text("status.earlier")}</summary>
-      <div class="stack gap1">
-        @template.status.flights(page, "oa", page.text("status.again"), page.localise(outside.since()), outside.again())
-        @template.status.history(page, earlier, last)
-      </div>
-    </details>
-  @endif
+  <div class="contents casework" id="offers" data-live>
+    @for(var offer : offers)
+      @if(offer.state() == OfferState.OPEN)<div class="wide" data-key="${offer.id()}">@template.status.offer(page, offer, offers)</div>@endif
+    @endfor
+    !{var earlier = offers.stream().filter(each -> each.state() != OfferState.OPEN).limit(12).toList();}
+    !{var last = page.view().partyStatus().entriesDuringLastSuspension().orElse(null);}
+    @if(last != null || !earlier.isEmpty() || !outside.again().isEmpty())
+      <details class="wide" id="earlier" open="${!offers.isEmpty() && offers.getFirst().state() == OfferState.REFUSED}">
+        <summary>${page.text("status.earlier")}</summary>
+        <div class="stack gap1">
+          @template.status.flights(page, "oa", page.text("status.again"), page.localise(outside.since()), outside.again())
+          @template.status.history(page, earlier, last)
+        </div>
+      </details>
+    @endif
+  </div>
 </main>

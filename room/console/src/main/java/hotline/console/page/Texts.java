@@ -70,9 +70,21 @@ public final class Texts {
     language()
         .write(
             value,
-            words -> pieces.add(TextDirection.renderWithIsolatedRuns(words)),
+            words -> {
+              if (!words.isEmpty()) {
+                String rest = repeatsFullStop(pieces, words) ? words.substring(1) : words;
+                pieces.add(TextDirection.renderWithIsolatedRuns(rest));
+              }
+            },
             each -> pieces.add(renderValue(each, timeFormatter)));
     return Html.concat(pieces);
+  }
+
+  /** Returns whether a sentence would end with a second full stop, after a name like "Boris M.". */
+  private static boolean repeatsFullStop(List<Html> written, String next) {
+    return next.startsWith(".")
+        && !written.isEmpty()
+        && written.getLast().toPlainText().endsWith(".");
   }
 
   private static Html renderValue(Object value, Function<Instant, Html> timeFormatter) {

@@ -73,4 +73,12 @@ class HtmlTest {
           assertThat(page.chars().filter(c -> c == '"').count()).isEqualTo(2);
         });
   }
+
+  @Test
+  void nameThatEndsWithAFullStopGetsNoSecondOne() {
+    assertThat(Texts.text("desk.as", "Boris M.").toPlainText()).endsWith(" as Boris M.");
+    assertThat(Texts.text("desk.as", Format.userText("Boris M.")).toPlainText())
+        .endsWith(" as Boris M.");
+    assertThat(Texts.text("desk.as", "Boris").toPlainText()).endsWith(" as Boris.");
+  }
 }
