@@ -170,6 +170,18 @@ class PairCardTest extends EncounterFixture {
   }
 
   @Test
+  void cardOfALateFlightDoesNotCollectTheDangersOfOurAircraftInItsAirspace() {
+    inOurAirspace(2, intruder(STRANGER, true), intruder(dangers.ours(1), false));
+    warn(
+        false,
+        Map.of("entity", "%032x".formatted(7), "reference", "S-7"),
+        intruder(dangers.ours(1), false));
+    late(2);
+    assertThat(text(onlyItemWith("min late"))).contains("HIP2").doesNotContain("S-7");
+    assertThat(text(onlyItemWith("flight S-7"))).contains("Our NOR1 is about to enter");
+  }
+
+  @Test
   void delayStandsAboveTheWarningsAndTheConflictThatItCauses() {
     inTheirAirspace(1, 7);
     dangers.danger(1, Concern.DEVIATION);

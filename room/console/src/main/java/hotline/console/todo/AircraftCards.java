@@ -79,9 +79,12 @@ final class AircraftCards {
   }
 
   private List<Card> assemble(List<TodoItem> items) {
+    // A card that a flight's wrong time will head must not collect the dangers of its intruders.
     items.stream()
         .filter(each -> each.isDanger() && each.rank() != TodoItem.Rank.PAST)
-        .sorted(Comparator.comparing(each -> !Gravity.isOpenDanger(each)))
+        .sorted(
+            Comparator.comparing((TodoItem each) -> !Gravity.isOpenDanger(each))
+                .thenComparing(each -> isAirspaceOfMistimedFlight(each, items)))
         .forEachOrdered(each -> addDanger(each, items));
     joinWarnings(items);
     List<Draft> open =
@@ -163,9 +166,15 @@ final class AircraftCards {
         && opened.aircraft.stream().allMatch(each -> each.track() == null)
         && area.aircraft().size() == area.aircraftCount()
         && area.aircraft().stream().allMatch(each -> each.aircraft().own())
+        && !isAirspaceOfMistimedFlight(opened.item, items);
+  }
+
+  private static boolean isAirspaceOfMistimedFlight(TodoItem danger, List<TodoItem> items) {
+    return danger.subject() instanceof ProximityViews.Warning area
+        && area.concernsOurFlight()
         && items.stream()
             .flatMap(each -> RelatedItems.mistimedFlight(each).stream())
-            .noneMatch(area.entity()::equals);
+            .anyMatch(area.entity()::equals);
   }
 
   private void join(Draft draft, TodoItem item) {
