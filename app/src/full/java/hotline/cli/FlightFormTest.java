@@ -128,9 +128,13 @@ class FlightFormTest {
       south.screenshot("plan-phone");
       assertReadable(south);
       south.page().locator("main [name=notices]").first().uncheck();
+      south.awaitText("#plan", "Selected moves: 1. Conflicts that they resolve: 1 of 3.");
       south.pressButton("Apply the selected moves").awaitText("#plan", "Moved 1 flight.");
       awaitJson(separateLine.northData, "conflict list", all -> all.size() == 2);
-      south.pressButton("Search twice as far").awaitText("#plan", "resolves 1 of 2 conflicts");
+      south.pressButton("Search twice as far").awaitText("#plan", "left out of an earlier plan");
+      south.pressButton("Also move the flights").awaitText("#plan", "resolves 1 of 2 conflicts");
+      south.page().locator("main [name=notices]").first().uncheck();
+      south.pressButton("Search twice as far").awaitText("#plan", "left out of an earlier plan");
       assertThat(south.takeErrors()).isEmpty();
     }
   }

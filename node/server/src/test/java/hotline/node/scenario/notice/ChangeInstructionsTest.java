@@ -40,7 +40,7 @@ class ChangeInstructionsTest extends SortieInFlight {
 
     assertThat(phrase())
         .containsSubsequence(
-            "cancel the instruction for", "maintain flight level 240", "leave the hold");
+            "cancel the instruction for", "climb to flight level 240", "leave the hold");
   }
 
   @Test
