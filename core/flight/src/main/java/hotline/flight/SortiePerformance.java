@@ -13,6 +13,7 @@ import hotline.line.message.Arrangement.Region;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -33,64 +34,121 @@ public final class SortiePerformance implements Performance {
   private static final double STEPS_PER_MINUTE = 6;
 
   private final Sortie sortie;
+
+  /** The volumes of the sortie, and those of its way to a level that it was given in flight. */
+  private final List<ExactVolume> volumes;
+
   private final @Nullable EarthSurface earth;
   private final long agreedUs;
   private final long marginUs;
   private final int stepCount;
 
-  /**
-   * Prepares the checks of a sortie.
-   *
-   * @param agreedUs when the arrangement is agreed. Until its pilot has reacted, a climbing or
-   *     descending aircraft may be anywhere in its volume
-   */
-  public SortiePerformance(Sortie sortie, @Nullable EarthSurface earth, long agreedUs) {
+  /** The declared rates, in feet for each step. */
+  private final double climbFeet;
+
+  private final double descentFeet;
+
+  private SortiePerformance(
+      Sortie sortie, List<ExactVolume> volumes, @Nullable EarthSurface earth, long agreedUs) {
     this.sortie = sortie;
+    this.volumes = volumes;
     this.earth = earth;
     this.agreedUs = agreedUs;
     marginUs = sortie.assumptions().timeMarginUs();
     stepCount = Math.toIntExact(Math.ceilDiv(sortie.endUs() - sortie.startUs(), STEP_US) + 1);
+    climbFeet = sortie.rates().climbFeetPerMinute() / STEPS_PER_MINUTE;
+    descentFeet = sortie.rates().descentFeetPerMinute() / STEPS_PER_MINUTE;
+  }
+
+  /**
+   * Returns the performance of a route, or empty if it is not a sortie.
+   *
+   * @param agreedUs when the arrangement is agreed. Until its pilot has reacted, a climbing or
+   *     descending aircraft may be anywhere in its volume
+   */
+  public static Optional<SortiePerformance> of(
+      FlownRoute route, @Nullable EarthSurface earth, long agreedUs) {
+    return Optional.ofNullable(route.sortie())
+        .map(sortie -> new SortiePerformance(sortie, route.volumes(), earth, agreedUs));
   }
 
   @Override
   public long reachAtRates(Region region, LevelSide side) {
-    double[] profile = utmostProfile(side);
-    TimeInterval period = region.period().widenedBy(marginUs);
-    return piecesIn(region)
-        .flatMapToInt(each -> stepsIn(region.place(), each))
-        .filter(step -> timeOf(step) >= Math.max(period.startUs(), agreedUs - marginUs))
-        .filter(step -> timeOf(step) <= period.endUs())
-        .mapToLong(step -> (long) Math.floor(profile[step]))
-        .min()
-        .orElse(LevelSide.UNLIMITED);
+    return leastOf(
+        utmostProfile(side), stepsIn(region).filter(step -> timeOf(step) >= agreedUs - marginUs));
   }
 
   /**
-   * A level is no nearer to the terrain than the officer has chosen if it allows the lowest level
-   * of each leg. Any lower one must leave the clearance that the planner leaves.
+   * An upper limit holds the aircraft down in the place, and also while it descends to that limit
+   * and climbs away from it. Each piece must then allow the lowest level of its leg, which the
+   * officer has chosen, or else the clearance that the planner leaves.
    */
   @Override
   public long reachOverTerrain(Region region, LevelSide side) {
     if (side.isHigh()) {
       return LevelSide.UNLIMITED;
     }
+    double[] headroom = headroomAround(region);
+    Set<Piece> inPlace = piecesIn(region).collect(Collectors.toSet());
+    long reach = LevelSide.UNLIMITED;
+    for (Piece each : airbornePieces().toList()) {
+      long spareFeet =
+          inPlace.contains(each)
+              ? 0
+              : leastOf(headroom, stepsBetween(each.startUs(), each.endUs()));
+      long legReach = side.bestReachIn(each.level());
+      if (legReach + spareFeet < reach) {
+        long lowestFeet =
+            TerrainCheck.lowestAdvisableFeet(
+                each.level().volume().footprint(),
+                !side.isAboveSea(),
+                earth,
+                side.datumMarginFeet());
+        reach = Math.min(reach, Math.max(legReach, side.signed(lowestFeet)) + spareFeet);
+      }
+    }
+    return reach;
+  }
+
+  /** Returns by how much the sortie can be higher throughout one region than throughout another. */
+  public long changeMaxFeet(Region high, Region low) {
+    return leastOf(headroomAround(low), stepsIn(high));
+  }
+
+  /**
+   * Returns, for each step, how far the aircraft can be above a level that it keeps in a region.
+   */
+  private double[] headroomAround(Region region) {
+    double[] feet = new double[stepCount];
+    Arrays.fill(feet, (double) LevelSide.UNLIMITED);
+    stepsIn(region).forEach(step -> feet[step] = 0);
+    for (int step = 1; step < stepCount; step++) {
+      feet[step] = Math.min(feet[step], feet[step - 1] + climbFeet);
+    }
+    for (int step = stepCount - 2; step >= 0; step--) {
+      feet[step] = Math.min(feet[step], feet[step + 1] + descentFeet);
+    }
+    return feet;
+  }
+
+  private static long leastOf(double[] feet, IntStream steps) {
+    return steps.mapToLong(step -> (long) Math.floor(feet[step])).min().orElse(LevelSide.UNLIMITED);
+  }
+
+  private Stream<Piece> airbornePieces() {
+    return sortie.pieces().stream().filter(each -> !sortie.legs().get(each.leg()).isOnGround());
+  }
+
+  /** Returns the steps at which an arrangement for a region binds the aircraft. */
+  private IntStream stepsIn(Region region) {
+    TimeInterval period = region.period().widenedBy(marginUs);
     return piecesIn(region)
-        .mapToLong(each -> {
-          long lowestFeet =
-              TerrainCheck.lowestAdvisableFeet(
-                  each.level().volume().footprint(),
-                  !side.isAboveSea(),
-                  earth,
-                  side.datumMarginFeet());
-          return Math.max(side.bestReachIn(each.level()), side.signed(lowestFeet));
-        })
-        .min()
-        .orElse(LevelSide.UNLIMITED);
+        .flatMapToInt(each -> stepsIn(region.place(), each))
+        .filter(step -> timeOf(step) >= period.startUs() && timeOf(step) <= period.endUs());
   }
 
   private Stream<Piece> piecesIn(Region region) {
-    return sortie.pieces().stream()
-        .filter(each -> !sortie.legs().get(each.leg()).isOnGround())
+    return airbornePieces()
         .filter(each -> each.level().volume().times().overlaps(region.period()))
         .filter(each -> each.level().volume().footprint().intersects(region.place()));
   }
@@ -127,7 +185,7 @@ public final class SortiePerformance implements Performance {
     Arrays.fill(least, Double.POSITIVE_INFINITY);
     var changing = new BitSet();
     Set<ExactVolume> level = sortie.pieces().stream().map(Piece::level).collect(Collectors.toSet());
-    for (ExactVolume volume : sortie.volumes()) {
+    for (ExactVolume volume : volumes) {
       long bestReach = side.bestReachIn(volume);
       long leastReach = side.leastReachIn(volume);
       boolean isChange = !level.contains(volume);
@@ -153,16 +211,15 @@ public final class SortiePerformance implements Performance {
             });
       }
     }
-    double climb = sortie.rates().climbFeetPerMinute() / STEPS_PER_MINUTE;
-    double descent = sortie.rates().descentFeetPerMinute() / STEPS_PER_MINUTE;
     // The first pass limits how soon the aircraft gets there, and the second how long it can stay.
     for (int step = 0; step < stepCount; step++) {
-      double reached = step == 0 ? best[0] : best[step - 1] + (side.isHigh() ? climb : descent);
+      double reached =
+          step == 0 ? best[0] : best[step - 1] + (side.isHigh() ? climbFeet : descentFeet);
       boolean isUnknown = changing.get(step) && timeOf(step) <= agreedUs + REACTION_US;
       best[step] = isUnknown ? least[step] : Math.max(least[step], Math.min(best[step], reached));
     }
     for (int step = stepCount - 2; step >= 0; step--) {
-      double left = best[step + 1] + (side.isHigh() ? descent : climb);
+      double left = best[step + 1] + (side.isHigh() ? descentFeet : climbFeet);
       best[step] = Math.max(least[step], Math.min(best[step], left));
     }
     return best;

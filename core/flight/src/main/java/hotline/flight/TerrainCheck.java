@@ -195,7 +195,7 @@ public final class TerrainCheck {
   }
 
   /** Returns the lowest flight level, or altitude, to which an aircraft may be sent in a place. */
-  static long lowestAdvisableFeet(
+  public static long lowestAdvisableFeet(
       Footprint footprint, boolean isPressure, @Nullable EarthSurface earth, long datumMarginFeet) {
     Long topFeet = findTopFeet(earth, findGround(earth, footprint), footprint);
     return lowestAdvisableFeet(topFeet, isPressure, datumMarginFeet);

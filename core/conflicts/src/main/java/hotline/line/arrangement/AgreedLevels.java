@@ -49,10 +49,14 @@ public final class AgreedLevels {
   /**
    * Levels that leave the other flight as much as this party's flight can give.
    *
-   * @param share how much of the heights of its climbs and descents the other flight may use, from
-   *     0 to 1
+   * @param holdsOtherLow whether they hold the other flight so near the terrain that its node will
+   *     probably refuse them
+   * @param demandFeet how much of the heights of a climb or descent the other flight must give up
    */
-  private record Offer(Vertical levels, double share) {}
+  private record Offer(Vertical levels, boolean holdsOtherLow, long demandFeet) {
+    static final Comparator<Offer> LIKELIEST_FIRST =
+        Comparator.comparing(Offer::holdsOtherLow).thenComparingLong(Offer::demandFeet);
+  }
 
   private final ArrangementCheck check;
   private final Flight own;
@@ -128,7 +132,7 @@ public final class AgreedLevels {
     }
     return orders.stream()
         .flatMap(isOwnAbove -> offerAllRoom(isOwnAbove, regions.getLast(), limits).stream())
-        .max(Comparator.comparingDouble(Offer::share))
+        .min(Offer.LIKELIEST_FIRST)
         .map(Offer::levels);
   }
 
@@ -164,16 +168,12 @@ public final class AgreedLevels {
     if (belowFeet <= 0 || theirReach > bestReach) {
       return Optional.empty();
     }
-    double share =
-        other
-            .volumesIn(region)
-            .filter(each -> !leavesChoice(other, each) && theirs.leastReachIn(each) < theirReach)
-            .mapToDouble(each ->
-                (double) (theirs.bestReachIn(each) - theirReach)
-                    / (theirs.bestReachIn(each) - theirs.leastReachIn(each)))
-            .min()
-            .orElse(1);
-    return Optional.of(new Offer(levelsOf(ours, theirs, belowFeet), share));
+    long demandFeet = Math.max(0, theirReach - certainReach(other, region, theirs));
+    boolean holdsOtherLow =
+        isOwnAbove
+            && demandFeet > 0
+            && belowFeet < check.lowestAdvisableFeet().applyAsLong(region.place());
+    return Optional.of(new Offer(levelsOf(ours, theirs, belowFeet), holdsOtherLow, demandFeet));
   }
 
   private long gapFeet(LevelSide one, LevelSide another) {

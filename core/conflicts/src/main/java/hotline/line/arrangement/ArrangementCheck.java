@@ -3,6 +3,7 @@ package hotline.line.arrangement;
 import static hotline.line.arrangement.ConflictArea.MINUTE_US;
 
 import hotline.airspace.FlightPath;
+import hotline.airspace.Footprint;
 import hotline.airspace.PathPoint;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.EarthSurface;
@@ -14,6 +15,7 @@ import hotline.line.terms.Terms;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * party's flight, and that party's node checks the rest.
  *
  * @param allowanceFeet the altimeter error that an altitude above sea level must leave room for
+ * @param lowestAdvisableFeet gives the lowest flight level that clears the terrain of a place
  * @param performance null unless this party's flight is an exact sortie
  */
 public record ArrangementCheck(
@@ -36,6 +39,7 @@ public record ArrangementCheck(
     Terms terms,
     EarthSurface surface,
     long allowanceFeet,
+    ToLongFunction<Footprint> lowestAdvisableFeet,
     @Nullable Performance performance) {
 
   /**

@@ -87,8 +87,8 @@ public record Arrangement(NoticeRef proposer, NoticeRef addressee, Region region
    * at some place.
    */
   public boolean contradicts(Arrangement other, long datumMarginFeet) {
-    return (keepsAboveLimitOf(other, datumMarginFeet)
-            || other.keepsAboveLimitOf(this, datumMarginFeet)
+    return (feetAboveLimitOf(other, datumMarginFeet) > 0
+            || other.feetAboveLimitOf(this, datumMarginFeet) > 0
             || leavesBeforeEntryOf(other)
             || other.leavesBeforeEntryOf(this))
         && region.period().overlaps(other.region.period())
@@ -102,16 +102,20 @@ public record Arrangement(NoticeRef proposer, NoticeRef addressee, Region region
         && ours.leftByUs() <= theirs.notBeforeUs();
   }
 
-  private boolean keepsAboveLimitOf(Arrangement other, long datumMarginFeet) {
+  /**
+   * Returns how far this arrangement keeps its upper flight above the level that another one sets
+   * as that flight's upper limit, or 0.
+   */
+  public long feetAboveLimitOf(Arrangement other, long datumMarginFeet) {
     if (!(method instanceof Vertical ours
         && other.method instanceof Vertical theirs
         && ours.upper().equals(other.otherThan(theirs.upper())))) {
-      return false;
+      return 0;
     }
     Level floor = ours.atOrAbove();
     Level ceiling = theirs.atOrBelow();
     long marginFeet = floor.isAboveSea() == ceiling.isAboveSea() ? 0 : datumMarginFeet;
-    return floor.feet() + marginFeet > ceiling.feet();
+    return Math.max(0, floor.feet() + marginFeet - ceiling.feet());
   }
 
   /** Returns the one of the two flights that is not the given one. */

@@ -146,6 +146,26 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void levelThatASortieCannotReachAfterAnEarlierArrangementIsRefused() {
+    String legs =
+        "%s [FL100-200, 300 kt, rate 500 ft/min] to %s".formatted(place(0, -50), place(0, 50));
+    var route =
+        new NoticeRequest.Route(List.of(legs), null, null, null, at(600).toString(), null, null);
+    declareBoth(
+        NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build(),
+        block("ORLAN1", SceneArea.circle(2).around(0, -20).between(10_000, 20_000)));
+    arrange(levels("FL190", "FL180"));
+    orlan =
+        declare(
+            scene.south,
+            block("ORLAN2", SceneArea.circle(2).around(0, 20).between(10_000, 20_000)));
+
+    assertThat(scene.north.api().submit(levels("FL110", "FL120")).sentence().key())
+        .isEqualTo("arrangement.refused.contradicts");
+    arrange(levels("FL185", "FL195"));
+  }
+
+  @Test
   void wordsWithAWingmansCallSignAreRefused() {
     declareBoth(
         block("HAWK1", BLOCK).toBuilder().members(List.of("HAWK2")).build(),

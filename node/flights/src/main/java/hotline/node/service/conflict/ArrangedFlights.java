@@ -128,7 +128,7 @@ public final class ArrangedFlights {
   }
 
   private boolean fitsRoute(Binding binding, FlightAirspace next) {
-    return arrangements.fitsRoute(binding.pair, binding.status.proposal().arrangement(), next);
+    return arrangements.fitsRoute(binding.pair, binding.status.proposal(), next);
   }
 
   /** Returns what an officer must know about a flight's arrangements before it flies like this. */

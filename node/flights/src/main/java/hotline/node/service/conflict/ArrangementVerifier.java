@@ -4,8 +4,8 @@ import hotline.airspace.TimeInterval;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
-import hotline.flight.Sortie;
 import hotline.flight.SortiePerformance;
+import hotline.flight.TerrainCheck;
 import hotline.line.arrangement.ArrangementCheck;
 import hotline.line.arrangement.ConflictArea;
 import hotline.line.arrangement.Performance;
@@ -54,11 +54,15 @@ final class ArrangementVerifier {
   private record Question(
       Arrangement arrangement, Versions versions, Set<EntityId> airborne, long agreedUs) {}
 
+  private record LevelChange(NoticeRef own, Arrangement.Region high, Arrangement.Region low) {}
+
   private final ViewContext context;
   private final PrivateStore store;
   private final Map<Versions, Optional<ConflictArea>> areas =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
   private final Map<Question, Optional<EndReason>> verdicts =
+      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
+  private final Map<LevelChange, Long> changesMaxFeet =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_RESULTS_MAX));
 
   ArrangementVerifier(ViewContext context, PrivateStore store) {
@@ -83,19 +87,54 @@ final class ArrangementVerifier {
   }
 
   private static long rounded(long agreedUs, Notice own) {
-    return agreedUs + Performance.REACTION_US < own.startUs()
-        ? LONG_AGO_US
-        : Math.ceilDiv(agreedUs, AGREEMENT_STEP_US) * AGREEMENT_STEP_US;
+    return agreedUs + Performance.REACTION_US < own.startUs() ? LONG_AGO_US : rounded(agreedUs);
+  }
+
+  private static long rounded(long agreedUs) {
+    return Math.ceilDiv(agreedUs, AGREEMENT_STEP_US) * AGREEMENT_STEP_US;
   }
 
   /** A broad flight has none, because a refusal would disclose something of its route. */
-  private @Nullable Performance performanceOf(FlightAirspace airspace, long agreedUs) {
+  private @Nullable SortiePerformance performanceOf(FlightAirspace airspace, long agreedUs) {
     return airspace.isBroad() ? null : performanceOf(airspace.flown(), agreedUs);
   }
 
-  private @Nullable Performance performanceOf(FlownRoute route, long agreedUs) {
-    Sortie sortie = route.sortie();
-    return sortie == null ? null : new SortiePerformance(sortie, context.surface(), agreedUs);
+  private @Nullable SortiePerformance performanceOf(FlownRoute route, long agreedUs) {
+    return SortiePerformance.of(route, context.surface(), rounded(agreedUs)).orElse(null);
+  }
+
+  /**
+   * Returns whether this party's flight has the time to change between the levels of two
+   * arrangements. Only an exact sortie has known rates, so any other flight passes.
+   */
+  boolean canKeepBoth(NoticeRef own, Arrangement one, Arrangement another, long datumMarginFeet) {
+    return canBeHigherUnder(own, one, another, datumMarginFeet)
+        && canBeHigherUnder(own, another, one, datumMarginFeet);
+  }
+
+  private boolean canBeHigherUnder(
+      NoticeRef own, Arrangement high, Arrangement low, long datumMarginFeet) {
+    long neededFeet = high.feetAboveLimitOf(low, datumMarginFeet);
+    if (neededFeet == 0
+        || !(high.method() instanceof Arrangement.Vertical levels)
+        || !levels.upper().equals(own.entity())) {
+      return true;
+    }
+    var change = new LevelChange(own, high.region(), low.region());
+    Long feet = changesMaxFeet.get(change);
+    if (feet == null) {
+      try {
+        SortiePerformance performance = performanceOf(store.ownAirspace(own), LONG_AGO_US);
+        feet =
+            performance == null
+                ? Long.MAX_VALUE
+                : performance.changeMaxFeet(change.high(), change.low());
+      } catch (IOException _) {
+        return false;
+      }
+      changesMaxFeet.put(change, feet);
+    }
+    return neededFeet <= feet;
   }
 
   /**
@@ -176,20 +215,30 @@ final class ArrangementVerifier {
    * Returns whether an arrangement would hold if this party's flight took off with these volumes.
    */
   boolean holdsAfterTakeOff(
-      Arrangement arrangement, Notice own, List<ExactVolume> retimed, Notice other, Terms terms)
+      Arrangement arrangement,
+      long agreedUs,
+      Notice own,
+      List<ExactVolume> retimed,
+      Notice other,
+      Terms terms)
       throws IOException {
     FlightAirspace present = store.ownAirspace(own.versionRef());
     long shiftUs =
         GridBlocks.spanOf(retimed).startUs() - GridBlocks.spanOf(present.declared()).startUs();
     Performance performance =
-        present.retimed(shiftUs).map(it -> performanceOf(it, LONG_AGO_US)).orElse(null);
+        present.retimed(shiftUs).map(it -> performanceOf(it, agreedUs)).orElse(null);
     return holdsWith(
         arrangement, plannedFlight(arrangement, own, retimed, true), performance, other, terms);
   }
 
   /** Returns whether an arrangement would hold if this party's flight had other airspace. */
   boolean outlasts(
-      Arrangement arrangement, Notice own, FlightAirspace next, Notice other, Terms terms)
+      Arrangement arrangement,
+      long agreedUs,
+      Notice own,
+      FlightAirspace next,
+      Notice other,
+      Terms terms)
       throws IOException {
     FlightAirspace present = store.ownAirspace(own.versionRef());
     boolean isActive = own.state() != NoticeState.ACCEPTED;
@@ -198,7 +247,7 @@ final class ArrangementVerifier {
             || holdsWith(
                 arrangement,
                 plannedFlight(arrangement, own, List.copyOf(next.declared()), isActive),
-                performanceOf(next, LONG_AGO_US),
+                performanceOf(next, agreedUs),
                 other,
                 terms));
   }
@@ -224,13 +273,17 @@ final class ArrangementVerifier {
    * without an officer's decision.
    */
   boolean fitsRoute(
-      Arrangement arrangement, Notice own, FlownRoute route, Notice other, Terms terms)
+      Arrangement arrangement,
+      long agreedUs,
+      Notice own,
+      FlownRoute route,
+      Notice other,
+      Terms terms)
       throws IOException {
     ArrangementCheck.Flight ours = plannedFlight(arrangement, own, route.volumes(), true);
     return checkOf(own, other, terms, Set.of(), LONG_AGO_US)
         .map(declared ->
-            toCheck(
-                ours, declared.other(), declared.area(), terms, performanceOf(route, LONG_AGO_US)))
+            toCheck(ours, declared.other(), declared.area(), terms, performanceOf(route, agreedUs)))
         .flatMap(check -> check.findFault(arrangement.region(), arrangement.method()))
         .isEmpty();
   }
@@ -255,6 +308,9 @@ final class ArrangementVerifier {
         terms,
         context.surface(),
         context.config().terrain().allowanceFt(),
+        place ->
+            TerrainCheck.lowestAdvisableFeet(
+                place, /* isPressure= */ true, context.surface(), area.minima().datumMarginFeet()),
         performance);
   }
 

@@ -225,7 +225,11 @@ final class Arrangements {
     long marginFeet = context.terms().map(each -> each.separation().datumMarginFt()).orElse(0L);
     return !(arrangement.method() instanceof Arrangement.InWords)
         && agreedFigures()
-            .contradicting(arrangement, marginFeet)
+            .near(arrangement, marginFeet)
+            .filter(each ->
+                each.arrangement().contradicts(arrangement, marginFeet)
+                    || !verifier.canKeepBoth(
+                        pair.own(), arrangement, each.arrangement(), marginFeet))
             .filter(each -> affirmIndexOf(each) < affirmIndex)
             .anyMatch(each -> holdsForAnotherPair(each, pair));
   }
@@ -282,29 +286,41 @@ final class Arrangements {
         pair,
         (own, other, terms) ->
             other.versionRef().equals(pair.other())
-                && verifier.holdsAfterTakeOff(proposal.arrangement(), own, retimed, other, terms));
+                && verifier.holdsAfterTakeOff(
+                    proposal.arrangement(), agreedUs(proposal), own, retimed, other, terms));
   }
 
   /** Returns whether an arrangement would outlast a change of this party's flight. */
   boolean outlasts(PairState pair, Proposal proposal, FlightAirspace next) {
     return passes(
         pair,
-        (own, other, terms) -> verifier.outlasts(proposal.arrangement(), own, next, other, terms));
+        (own, other, terms) ->
+            verifier.outlasts(proposal.arrangement(), agreedUs(proposal), own, next, other, terms));
   }
 
   /** Returns whether the private route of a broad flight can keep to an arrangement. */
-  boolean fitsRoute(PairState pair, Arrangement arrangement, FlightAirspace airspace) {
+  boolean fitsRoute(PairState pair, Proposal proposal, FlightAirspace airspace) {
+    return fitsRoute(pair, proposal.arrangement(), agreedUs(proposal), airspace);
+  }
+
+  private boolean fitsRoute(
+      PairState pair, Arrangement arrangement, long agreedUs, FlightAirspace airspace) {
     return !airspace.isBroad()
         || passes(
             pair,
             (own, other, terms) ->
-                verifier.fitsRoute(arrangement, own, airspace.flown(), other, terms));
+                verifier.fitsRoute(arrangement, agreedUs, own, airspace.flown(), other, terms));
   }
 
-  /** Returns whether this party's flight is broad, and its route cannot keep to an arrangement. */
+  /**
+   * Returns whether this party's flight is broad, and its route could not keep to an arrangement
+   * that is agreed now.
+   */
   boolean breaksRoute(PairState pair, Arrangement arrangement) {
+    long nowUs = Micros.fromInstant(context.view().instant());
     return !(arrangement.method() instanceof Arrangement.InWords)
-        && !passes(pair, (_, _, _) -> fitsRoute(pair, arrangement, store.ownAirspace(pair.own())));
+        && !passes(
+            pair, (_, _, _) -> fitsRoute(pair, arrangement, nowUs, store.ownAirspace(pair.own())));
   }
 
   /** Returns what only this node can know against a proposal, for its own officer. */

@@ -27,15 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 class ArrangedDayTest {
   @TempDir Path folder;
 
+  /** The runs differ in the IDs of the flights, and in the room that proposes. */
   @Test
   void formsHaveFiguresForManyConflictsOfTheDay() throws IOException {
-    try (var day = new MixedDay(folder, 1)) {
-      int conflicts = day.conflicts().size();
-      long ofNorth = countAccepted(day, day.line.north(), day.line.south());
-      long ofSouth = countAccepted(day, day.line.south(), day.line.north());
-      System.out.printf(
-          "Accepted of %d: %d from North, %d from South%n", conflicts, ofNorth, ofSouth);
-      assertThat(List.of(ofNorth, ofSouth)).allMatch(each -> 100 * each / conflicts >= 30);
+    int runs = Integer.getInteger("hotline.runs", 10);
+    for (int seed = 1; seed <= runs; seed++) {
+      try (var day = new MixedDay(folder.resolve("run" + seed), seed)) {
+        int conflicts = day.conflicts().size();
+        List<LineApi> rooms = List.of(day.line.south(), day.line.north());
+        long accepted = countAccepted(day, rooms.get(seed % 2), rooms.get(1 - seed % 2));
+        System.out.printf("Run %d: %d of %d conflicts accepted%n", seed, accepted, conflicts);
+        assertThat(100 * accepted / conflicts).isGreaterThanOrEqualTo(40);
+      }
     }
   }
 

@@ -12,11 +12,13 @@ import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.TermsDefaults;
 import hotline.line.terms.Zone;
+import hotline.node.config.TerrainConfig;
 import hotline.node.keys.LineFolder;
 import hotline.node.own.PrivateStore;
 import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
+import hotline.testkit.DtedWriter;
 import hotline.testkit.ProjectRoot;
 import java.io.Closeable;
 import java.io.IOException;
@@ -39,7 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * A mixed day of 24 sorties for each party, declared on two real nodes. The property {@code
- * hotline.day} names another folder with the two sheets.
+ * hotline.day} names another folder with the two sheets, and {@code hotline.day.flat} replaces the
+ * estimate of the Alps by terrain files at sea level.
  */
 final class MixedDay implements Closeable {
   private static final Path SHEETS =
@@ -60,7 +63,17 @@ final class MixedDay implements Closeable {
 
   /** Declares the day. The seed determines the IDs of the flights. */
   MixedDay(Path folder, int seed) throws IOException {
-    line = TwoNodes.withSeed(Files.createDirectories(folder), seed).start();
+    line = TwoNodes.withSeed(Files.createDirectories(folder), seed);
+    if (Boolean.getBoolean("hotline.day.flat")) {
+      Path tiles = folder.resolve("dted");
+      for (int south = 45; south <= 48; south++) {
+        for (int west = 5; west <= 10; west++) {
+          DtedWriter.write(tiles, south, west, (_, _) -> 0);
+        }
+      }
+      line.terrainConfig = new TerrainConfig(tiles, 100);
+    }
+    line.start();
     List<Position> corners =
         List.of(
             Position.ofDegrees(45.8, 5.9),
