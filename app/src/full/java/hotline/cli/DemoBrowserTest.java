@@ -56,7 +56,6 @@ class DemoBrowserTest {
           "north presses Ready",
           "RLF21 is told to wait",
           "north presses Take off at",
-          "RLF21 has its new time",
           "RLF22 leaves 12 minutes late",
           "South's room learns that the late sortie now meets SOU10",
           "EAGLE8 is in its orbit",

@@ -119,9 +119,8 @@ final class DemoRun implements AutoCloseable {
     commentary.printLine("");
     commentary.printLine("Open both duty rooms:  " + page.link());
     commentary.printLine("");
-    commentary.printLine("Or open one room alone:");
     for (DemoParty side : demo.parties()) {
-      commentary.printLine("  %s  %s".formatted(side.displayName(), side.client().pageLink()));
+      commentary.printLine("Or only %s's room:  %s".formatted(side.displayName(), side.client().pageLink()));
     }
     commentary.printLine("");
     if (!commentary.skipsPauses()) {

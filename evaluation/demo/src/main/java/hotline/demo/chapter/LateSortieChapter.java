@@ -84,10 +84,7 @@ public final class LateSortieChapter implements Chapter {
         new NoticeRequest.AcceptTakeOff(sortie, TakeOffChoice.WAIT, null),
         () -> waitingUntil(north).isPresent());
     Instant takeOff = north.await("the sortie waits", () -> waitingUntil(north));
-    demo.showWhile(
-        Caption.of("%s has its new time.".formatted(CALLSIGN), "The room will remind its officer.")
-            .pointingAt(DemoNames.NORTH, card, CALLSIGN),
-        () -> waitsWithoutConflict = takeOff.equals(wait.at()) && hasNoConflict(demo));
+    waitsWithoutConflict = takeOff.equals(wait.at()) && hasNoConflict(demo);
   }
 
   /** Waits for the answer of a flight's check, and returns the wait that it advises. */
