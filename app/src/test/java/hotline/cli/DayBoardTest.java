@@ -149,6 +149,16 @@ class DayBoardTest {
   }
 
   @Test
+  void boardNamesTheRatesAndElevationsIfNoLevelHelps() {
+    var _ = declare(south, "24.2N 24E", "FL050 FL070 10:00 60");
+    var own = declareRoute(north, "24N 24E [take off, 200 kt] to 26N 24E [FL200]", "10:00");
+    awaitConflicts(own, 1);
+
+    assertThat(select(own, 0, 0))
+        .contains("No level helps", "750 ft/min", "give the elevations of its bases");
+  }
+
+  @Test
   void climbBetweenTwoPartsOfAStayBelongsToTheOrbit() {
     var _ = declare(south, "13.5N 14E", "FL200 FL210 10:32 8");
     String legs =

@@ -51,6 +51,11 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
   /** The vertical buffers above and below a level leg add at most this much to its volume. */
   private static final long BUFFERS_FEET = 2_000;
 
+  /**
+   * A base whose heights span more than this covers every elevation, because its own is unknown.
+   */
+  private static final long KNOWN_BASE_DEPTH_MAX_FEET = 10_000;
+
   /** With more conflicts than this, their sentences take the place of the map. */
   private static final int CONFLICTS_ON_MAP_MAX = 2;
 
@@ -144,8 +149,11 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
             .anyMatch(it -> it.conflicts() < outlook.chosen().conflicts())) {
       return Optional.empty();
     }
-    Sentence noElevation = Sentence.of("sortie.unknown-elevation");
-    boolean lacksElevation = sortie.readBack().toString().contains(noElevation);
+    boolean lacksElevation =
+        sortie.legs().stream()
+            .filter(each -> !each.isAirborne())
+            .map(EnteredSortie.Leg::span)
+            .anyMatch(each -> each.ceilingFeet() - each.floorFeet() > KNOWN_BASE_DEPTH_MAX_FEET);
     return outlook.picture().obstacles().stream()
         .filter(each -> !meetsBlocks(each) && changesLevelAt(sortie, plannedTimeOf(each)))
         .findFirst()
