@@ -57,6 +57,24 @@ class AsFlownScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void pilotWhoWasToldOfAnEarlierMoveGetsNoPhraseButIsToldOfTheNext() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(20).turnsTo(46.5, 3);
+    var guidance = scene.north.api().guidance();
+    hawk = declare(scene.north, sortie(DOG_LEG.replace("FL150", "FL130"), 0));
+    scene.north.submits(new NoticeRequest.Shift(hawk, 2_000L, null, null));
+    String told = guidance.pilotInstructions().getFirst().id();
+    scene.north.submits(new NoticeRequest.ConfirmInstructions(List.of(told)));
+    activate(scene.north, hawk);
+    scene.playUntil(95);
+
+    var _ = declareAsFlown();
+
+    assertThat(guidance.pilotInstructions()).isEmpty();
+    scene.north.submits(new NoticeRequest.Shift(hawk, 2_000L, null, null));
+    assertThat(guidance.pilotInstructions()).hasSize(1);
+  }
+
+  @Test
   void plainRouteAtAnotherLevelGetsThatLevelAndItsConflict() {
     var _ = scene.aircraft("HAWK1", 0, -20).flies(0, 300, 15_000).at(10).heightTo(17_000);
     declareBoth(

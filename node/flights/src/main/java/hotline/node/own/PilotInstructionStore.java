@@ -63,9 +63,19 @@ public final class PilotInstructionStore {
   /** Notes that a version is about to be replaced. An earlier untold amendment remains untold. */
   public synchronized void addAmendment(NoticeRef replaced, boolean planned) throws IOException {
     Untold before = untoldByFlight.get(replaced.entity());
-    save(
-        replaced.entity(),
-        new Untold(before == null ? replaced.version() : before.knownVersion(), planned));
+    long known = before == null ? replaced.version() : before.knownVersion();
+    save(replaced.entity(), new Untold(Math.min(known, replaced.version()), planned));
+  }
+
+  /**
+   * Notes that a pilot who knows the previous version need not be told of the next one, unless
+   * {@link #addAmendment} follows. Such a version follows the aircraft, or has its own phrase.
+   */
+  public synchronized void skipVersion(NoticeRef next) throws IOException {
+    Untold before = untoldByFlight.get(next.entity());
+    if (before != null && before.knownVersion() == next.version() - 1) {
+      confirmVersion(next);
+    }
   }
 
   /** Notes that the pilot knows a version of the notice. */

@@ -61,6 +61,7 @@ public final class NoticePage {
         && !page.isReadOnly()
         && notice.state() != NoticeStatus.ENDED
         && notice.phase() != FlightStage.ON_GROUND
+        && notice.phase() != FlightStage.LANDED
         && IfRecordOpen.queryOrEmpty(
                 () -> page.api().notices().enteredFlight(notice.entity(), notice.version()))
             .filter(each -> each.sortie() != null)

@@ -425,6 +425,7 @@ public final class PlanningService {
     try {
       // Committed volumes must be on disk before any party can ask for them.
       store.saveOwnNotice(ref, label, requestJson, airspace);
+      store.pilotInstructions().skipVersion(ref);
     } catch (IOException e) {
       return Reply.refused(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
     }

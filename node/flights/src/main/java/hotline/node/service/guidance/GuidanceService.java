@@ -12,6 +12,7 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
+import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -201,6 +202,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         .all()
         .forEach((entity, stored) ->
             findLive(entity)
+                .filter(flight -> !(notices.lives().phaseOf(flight) instanceof FlightPhase.Landed))
                 .map(flight -> UntoldChanges.stillValid(stored, flight, notices, nowUs))
                 .filter(FlightChangeStore.Changes::hasPhrase)
                 .ifPresent(made -> {
