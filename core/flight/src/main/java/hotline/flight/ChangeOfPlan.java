@@ -92,6 +92,18 @@ public record ChangeOfPlan(
   }
 
   /**
+   * Returns the legs for an aircraft that proceeds direct to their next point. If a track shows
+   * where it turns, they need no block for a corner, which allows for a return to the centre line.
+   * The way to that point covers any turn instead.
+   */
+  public Sortie flownDirect(Sortie next) {
+    List<ExactVolume> ahead = during(next.volumes(), fromUs, Long.MAX_VALUE);
+    return sighting == null || sighting.pressureFeet == null || fromUs != nowUs || ahead.isEmpty()
+        ? next
+        : next.withoutCornerAt(NextPoint.of(FlownRoute.of(next), ahead, fromUs, 0, true).startUs());
+  }
+
+  /**
    * Returns the volumes to add to a plan that an officer or a program has entered. They include the
    * part of the old plan that has been flown, if the new plan has rewritten it.
    */

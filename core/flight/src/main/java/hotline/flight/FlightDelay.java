@@ -119,7 +119,12 @@ public final class FlightDelay {
    * the volumes allow for the delay, and is otherwise rounded so that noise rarely changes it.
    */
   public static long appliedUs(FlownRoute route, long delayUs, SeparationTerms terms) {
-    return Math.abs(delayUs) <= bufferUs(route, terms) || Math.abs(delayUs) > DELAY_MAX_US
+    return appliedUs(delayUs, bufferUs(route, terms));
+  }
+
+  /** Returns a rounded delay, or 0 if it is within the tolerance or too large to be applied. */
+  public static long appliedUs(long delayUs, long toleranceUs) {
+    return Math.abs(delayUs) <= toleranceUs || Math.abs(delayUs) > DELAY_MAX_US
         ? 0
         : APPLIED_STEP_US * Math.round((double) delayUs / APPLIED_STEP_US);
   }

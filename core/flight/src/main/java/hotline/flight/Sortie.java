@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
@@ -329,6 +330,19 @@ public record Sortie(
         stay.startUs,
         stay.endUs + byUs,
         new ExactVolume(new Volume(volume.footprint(), volume.heights(), times), null));
+  }
+
+  /** Returns the sortie without the block for the corner at which a straight leg begins then. */
+  Sortie withoutCornerAt(long us) {
+    List<Piece> kept = new ArrayList<>(pieces);
+    kept.removeIf(each ->
+        each.leg > 0
+            && each.startUs == us
+            && !legs.get(each.leg).isStay
+            && !legs.get(each.leg - 1).isStay
+            && each.level.volume().footprint() instanceof Circle it
+            && it.centre().equals(legs.get(each.leg - 1).place));
+    return new Sortie(text, origin, assumptions, legs, kept, changes, movedStays);
   }
 
   /** Returns whether a leg is in the air, and may still be flown at the given time or later. */

@@ -15,6 +15,7 @@ import hotline.api.request.StatusRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.EnteredSortie;
+import hotline.api.view.FlightStage;
 import hotline.api.view.PartyState;
 import hotline.testkit.GateTest;
 import java.util.Comparator;
@@ -421,6 +422,50 @@ class ChangeInFlightScenesTest extends CrossingScenes {
 
     assertThat(scene.north.api().ownAircraft().strips()).hasSize(1);
     scene.assertSounds(0, 800, "^(?!TELL_PILOT|PILOT)").isEmpty();
+  }
+
+  @Test
+  void changeBeginsOnTheLegOfTheTrackAlthoughTheMarginCoversItsDelay() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(200).turns(3);
+    String stay = SceneArea.place(0, 20).typedPlace();
+    launchAt(
+        180,
+        "%s [FL150, 300 kt, margin 4 min] to %s [stay 10 min, 8 NM] to %s"
+            .formatted(BASE, stay, BASE));
+    scene.playUntil(300);
+
+    var _ = make(new ChangeInFlight(hawk, FlightChange.LEAVE));
+
+    assertThat(legs())
+        .extracting(EnteredSortie.Leg::kind)
+        .containsExactly(
+            EnteredSortie.Kind.TRANSIT, EnteredSortie.Kind.STAY, EnteredSortie.Kind.TRANSIT);
+    assertThat(legs().getLast().span().start()).isBetween(at(300), at(360));
+  }
+
+  @Test
+  void phraseForThePilotLapsesWhenTheAircraftHasLanded() {
+    SceneAircraft aircraft = scene.aircraft("HAWK1", 0, 0).flies(0, 180, 3_000);
+    aircraft.at(115).heightTo(500, 2_500).at(178).onGround(true).speedTo(0, 20);
+    launchAt(
+        0,
+        "%s [FL030, 180 kt, rate 2500 ft/min] to %s [land 500 ft]"
+            .formatted(BASE, SceneArea.place(0, 9).typedPlace()));
+    scene.playUntil(20);
+    var _ = make(level("FL020"));
+    assertThat(phrase()).contains("HAWK1");
+
+    scene.playUntil(240);
+
+    assertThat(own(hawk).phase()).isEqualTo(FlightStage.LANDED);
+    assertThat(scene.north.api().guidance().pilotInstructions()).isEmpty();
+  }
+
+  private void launchAt(int startS, String text) {
+    var route =
+        new NoticeRequest.Route(List.of(text), null, null, null, at(startS).toString(), null, null);
+    hawk = declare(NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build());
+    activate(hawk);
   }
 
   @Test

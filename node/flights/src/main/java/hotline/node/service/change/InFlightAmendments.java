@@ -149,15 +149,15 @@ public final class InFlightAmendments {
                 .anyMatch(each -> each.volume().times().endUs() > atUs));
     // The old plan includes the way of an earlier change, which the aircraft may still be flying.
     FlownRoute earlier = FlownRoute.of(changed.flown()).followedBy(latest.flown().appended());
-    FlownRoute next = FlownRoute.of(changed.next());
-    List<ExactVolume> way =
+    ChangeOfPlan moment =
         changed.instruction().isOnGround()
-            ? List.of()
-            : changed.way(
-                flown
-                    .changeOf(flight, earlier.volumes(), atUs, terms)
-                    .orElseThrow(() -> new BadInput("change.not-flying")),
-                latest.flown().appended());
+            ? null
+            : flown
+                .changeOf(flight, earlier.volumes(), atUs, terms)
+                .orElseThrow(() -> new BadInput("change.not-flying"));
+    FlownRoute next = FlownRoute.of(moment == null ? changed.next() : changed.legs(moment));
+    List<ExactVolume> way =
+        moment == null ? List.of() : changed.way(moment, latest.flown().appended());
     FlightAirspace airspace = withWay(signed, next, way, terms);
     return new Option(
         atUs,
@@ -214,12 +214,15 @@ public final class InFlightAmendments {
       }
       findings = List.of(Sentence.of("as-flown.on-route"));
     }
-    FlownRoute next = FlownRoute.of(changed.next());
-    List<ExactVolume> way =
+    ChangeOfPlan moment =
         flown
             .changeOf(flight, FlightDelay.delayed(route.volumes(), delayUs), nowUs, terms)
-            .orElseThrow(() -> new BadInput("as-flown.no-track"))
-            .additionsTo(next, changed.turnsFrom(), marginUs);
+            .orElseThrow(() -> new BadInput("as-flown.no-track"));
+    // An aircraft that is turning through the direction of its next point may overshoot it.
+    boolean mayOvershoot = sighting.isTurning() && changed.turnsFrom() == null;
+    FlownRoute next =
+        FlownRoute.of(mayOvershoot ? changed.next() : moment.flownDirect(changed.next()));
+    List<ExactVolume> way = moment.additionsTo(next, changed.turnsFrom(), marginUs);
     FlightAirspace airspace = withWay(signed, next, way, terms);
     Sentence end =
         Sentence.of(
@@ -266,7 +269,8 @@ public final class InFlightAmendments {
       Timing timing = flown.timingOn(flight.entity(), route, terms);
       return SortieSteps.covering(route, timing, context.bandReader(), terms).orElse(route);
     }
-    long delayUs = FlightDelay.appliedUs(route, progress.measuredUs(), terms.separation());
+    // A wide margin of time may cover the delay, but would leave the plan on another leg.
+    long delayUs = FlightDelay.appliedUs(progress.measuredUs(), terms.separation().bufferTimeUs());
     FlightAirspace shifted = FlightAirspace.exact(route.shifted(delayUs).orElse(route));
     int stay = Objects.requireNonNull(route.sortie()).airborneStays().indexOf(progress.leg()) + 1;
     long overUs =

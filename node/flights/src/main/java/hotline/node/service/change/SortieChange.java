@@ -74,13 +74,18 @@ final class SortieChange {
       this(flown, next, entered, turnsFrom, instruction, null);
     }
 
+    /** Returns the legs to declare together with the {@link #way}. */
+    Sortie legs(ChangeOfPlan moment) {
+      return turnsFrom == null ? next : moment.flownDirect(next);
+    }
+
     /**
      * Returns the volumes that the new legs lack.
      *
      * @param appended the volumes that earlier changes have added
      */
     List<ExactVolume> way(ChangeOfPlan moment, List<ExactVolume> appended) {
-      FlownRoute route = FlownRoute.of(next);
+      FlownRoute route = FlownRoute.of(legs(moment));
       List<ExactVolume> way =
           new ArrayList<>(moment.additionsTo(route, turnsFrom, flown.assumptions().timeMarginUs()));
       if (newLevel != null) {

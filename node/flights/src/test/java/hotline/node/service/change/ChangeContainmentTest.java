@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Changes random sorties in flight, and lets a {@link ChangePilot} fly each change in every way
@@ -185,6 +186,25 @@ class ChangeContainmentTest {
     assertThat(contain(amended.volumes, stay, 14_000, landingS + 300)).isFalse();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void turnBackFromAStraightLegHasTheBlockOfACornerOnlyWithoutATrack(boolean isTracked) {
+    Position base = Position.ofDegrees(35, 40);
+    Position now = base.toward(0, 70 * NM_MM);
+    Sortie sortie =
+        sortie(
+            "%s [take off 0 ft, 420 kt, rate 5000 ft/min] to %s [FL140] to %s [land 0 ft]"
+                .formatted(text(base), text(base.toward(0, 140 * NM_MM)), text(base)));
+    var sighting = isTracked ? new ChangeOfPlan.Sighting(now, 14_000, 0, 420, 0, false, 0) : null;
+
+    Amended amended =
+        amend(sortie, new ChangeInFlight("", FlightChange.RETURN), 600, sighting, 256);
+
+    assertThat(contain(amended.volumes, now.toward(90_000, 11 * NM_MM), 14_000, 750)).isTrue();
+    assertThat(contain(amended.volumes, now.toward(90_000, 22 * NM_MM), 14_000, 750))
+        .isEqualTo(!isTracked);
+  }
+
   @Test
   void sortieAtTheLimitOfVolumesGetsLongerPieces() {
     Position base = Position.ofDegrees(35, 40);
@@ -221,7 +241,7 @@ class ChangeContainmentTest {
     List<ExactVolume> way = CoarseVolumes.atMost(room, changed.way(moment, List.of()), marginFeet);
     assertThat(way).hasSizeLessThanOrEqualTo(room);
     List<ExactVolume> all = new ArrayList<>(way);
-    all.addAll(changed.next().volumes());
+    all.addAll(changed.legs(moment).volumes());
     return new Amended(changed.next(), all);
   }
 
