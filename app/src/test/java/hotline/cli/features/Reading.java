@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +50,20 @@ record Reading(String party, String command, JsonNode output) {
 
   private static final List<String> COMPASS_POINTS =
       List.of("N", "NE", "E", "SE", "S", "SW", "W", "NW");
+
+  /** The present wording of each phrase that release 0.10.0 gave for its stored instructions. */
+  private static final Map<String, String> PRESENT_PHRASES_BY_SAVED =
+      Map.of(
+          "hold at 46 N 9 E until 1821, climb and maintain FL280-290, then FL120 on leaving the hold",
+          "hold at 46 N 9 E until 1821, climb to FL280-290, on leaving the hold descend to FL120",
+          "CLIMBING, hold at 46 N 9 E until 1821, climb and maintain block flight level 280 through"
+              + " 290, then flight level 120 on leaving the hold",
+          "CLIMBING, hold at 110° true 2 NM from Lugano until 1821, climb to and maintain block flight"
+              + " level 280 to flight level 290, on leaving the hold descend to flight level 120",
+          "stay at or above flight level 160",
+          "maintain flight level 160 or above",
+          "stay at or below flight level 150",
+          "maintain flight level 150 or below");
 
   private static final Duration ROUNDING_MAX = Duration.ofSeconds(10);
 
@@ -148,6 +163,12 @@ record Reading(String party, String command, JsonNode output) {
         && older.asString("").matches("N-\\w{5}");
   }
 
+  private static boolean isSamePhrase(JsonNode newer, JsonNode older) {
+    return newer.isString()
+        && older.isString()
+        && newer.asString().equals(PRESENT_PHRASES_BY_SAVED.get(older.asString()));
+  }
+
   /** Returns whether two arrays are equally long. A later build may append import settings. */
   private static boolean haveComparableLengths(String path, JsonNode saved, JsonNode other) {
     return saved.size() == other.size()
@@ -169,6 +190,7 @@ record Reading(String party, String command, JsonNode output) {
     } else if (!saved.equals(other)
         && !isSameRoundedTime(path, saved, other)
         && !isSamePlace(path, other, saved)
+        && !isSamePhrase(other, saved)
         && !isLabelOfEndedFlight(path, other, saved)
         && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
             && saved.isString()

@@ -120,7 +120,8 @@ final class DemoRun implements AutoCloseable {
     commentary.printLine("Open both duty rooms:  " + page.link());
     commentary.printLine("");
     for (DemoParty side : demo.parties()) {
-      commentary.printLine("Or only %s's room:  %s".formatted(side.displayName(), side.client().pageLink()));
+      commentary.printLine(
+          "Or only %s's room:  %s".formatted(side.displayName(), side.client().pageLink()));
     }
     commentary.printLine("");
     if (!commentary.skipsPauses()) {
