@@ -95,7 +95,7 @@ class BothRoomsBrowserTest {
     desk.awaitText("#holder-" + post, "Sara T.").fillField("toOfficer", "Boris M.");
     desk.click(desk.locateAll("#hand-over-" + post + " > button"));
     desk.awaitText("#holder-" + post, "Handover to Boris M.");
-    desk.locateAll("[name=officer]").first().fill("Boris M.");
+    desk.locateAll("main [name=officer]:visible").first().fill("Boris M.");
     desk.screenshot("rooms-handover");
     desk.locateAll("[name=read]").check();
     desk.screenshot("rooms-handover-items");
