@@ -34,6 +34,9 @@ final class ConflictMemory {
   /** How far the place of a conflict may move, which is 5 NM. */
   private static final long DISPLACEMENT_MAX_MM = 9_260_000;
 
+  /** How far amendments may put off a conflict before its new start has to sound. */
+  private static final Duration DELAY_MAX = Duration.ofMinutes(15);
+
   /** The acknowledgement of a pair. */
   private static final class Acknowledged {
     final Entry entry;
@@ -104,7 +107,8 @@ final class ConflictMemory {
         if (isExact(conflict)) {
           pair.doubtSinceNs = null;
           List<String> news = ConflictNews.in(item.key());
-          pair.told.removeIf(each -> !ConflictNews.lasts(each) && !news.contains(each));
+          boolean isPutOff = isPutOff(pair.acknowledged, conflict);
+          pair.told.removeIf(each -> !ConflictNews.lasts(each, isPutOff) && !news.contains(each));
         } else if (pair.doubtSinceNs == null) {
           pair.doubtSinceNs = nowNs;
         }
@@ -117,6 +121,8 @@ final class ConflictMemory {
         } else if (item.sounds() && !rationed.contains(conflict.otherParty())) {
           worsenedNsByParty.put(conflict.otherParty(), nowNs);
           pair.acknowledged = null;
+          // The answers to a worse conflict call for new decisions.
+          pair.told.clear();
           lapsed.add(item);
         }
       }
@@ -153,6 +159,10 @@ final class ConflictMemory {
             || conflict.messageId() != null
             || !ConflictNews.ofArrangement(conflict).isEmpty();
     return pair.isSounding ? item : item.withState(TodoItem.State.QUIET);
+  }
+
+  private static boolean isPutOff(@Nullable Acknowledged known, Conflict now) {
+    return known != null && now.overlapStart().isAfter(known.seen.overlapStart().plus(DELAY_MAX));
   }
 
   private static boolean isBeingCompared(Pair pair, long nowNs) {

@@ -65,9 +65,11 @@ final class ConflictNews {
    * Returns whether a reason stays known while it does not apply. Amendments pass the turn back and
    * forth, repeat its answers, and put off a start. A second take-off, or a second end of an
    * arrangement, is news.
+   *
+   * @param isPutOff whether the conflict now begins much later than the officer has seen
    */
-  static boolean lasts(String reason) {
-    return reason.equals(TURN) || reason.equals(UNABLE) || reason.startsWith(START);
+  static boolean lasts(String reason, boolean isPutOff) {
+    return reason.equals(TURN) || reason.equals(UNABLE) || (reason.startsWith(START) && !isPutOff);
   }
 
   /**

@@ -64,12 +64,6 @@ public final class AreaFindings implements Check {
    */
   private static final long ENCOUNTER_US = 120_000_000;
 
-  /** How long a step in an exact volume must be absent to sound again. */
-  private static final long RETURN_US = 60_000_000;
-
-  /** The same for a step that does not show an aircraft in unseen danger, and so says less. */
-  private static final long VAGUE_RETURN_US = 300_000_000;
-
   /** The least warning of a loss of separation, which is a minute and the time to show it. */
   private static final int WARNING_S = 65;
 
@@ -279,10 +273,9 @@ public final class AreaFindings implements Check {
     void judgeEachStep(Ration entryRation) {
       int worst = intrusion.exact() && !areas.hasLanded(id) ? EXACT : COARSE;
       for (int degree = COARSE; degree <= worst; degree++) {
-        long returnUs = degree == EXACT ? RETURN_US : VAGUE_RETURN_US;
-        add(new Aspect(DangerEvent.Type.RAISED, id, degree), ration, returnUs);
+        add(new Aspect(DangerEvent.Type.RAISED, id, degree), ration);
         if (intrusion.inside()) {
-          add(new Aspect(DangerEvent.Type.INFRINGED, id, degree), entryRation, returnUs);
+          add(new Aspect(DangerEvent.Type.INFRINGED, id, degree), entryRation);
         }
       }
     }
@@ -311,14 +304,12 @@ public final class AreaFindings implements Check {
         return;
       }
       if (row.soundsForApproach()) {
-        boolean isUnseen = row == AirspaceSounds.OURS_UNSEEN;
-        long returnUs = isUnseen ? RETURN_US : VAGUE_RETURN_US;
-        add(new Aspect(DangerEvent.Type.RAISED, id, UNPROTECTED), ration, returnUs);
-        if (isUnseen && intrusion.inside()) {
-          add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration, returnUs);
+        add(new Aspect(DangerEvent.Type.RAISED, id, UNPROTECTED), ration);
+        if (row == AirspaceSounds.OURS_UNSEEN && intrusion.inside()) {
+          add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration);
         }
       } else if (isAlerted() || areas.airborneIn(area).stream().anyMatch(this::isUnwarned)) {
-        add(new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH), ration, VAGUE_RETURN_US);
+        add(new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH), ration);
       }
     }
 
@@ -341,11 +332,9 @@ public final class AreaFindings implements Check {
     }
 
     /** Adds an aspect that sounds, unless the officer already knows of it. */
-    private void add(Aspect aspect, Ration shared, long returnUs) {
+    private void add(Aspect aspect, Ration shared) {
       boolean isKnown =
-          sounds
-              && row != AirspaceSounds.EVERY_STEP
-              && !memory.tell(area, aspect, traffic.nowUs + returnUs);
+          sounds && row != AirspaceSounds.EVERY_STEP && !memory.tell(area, aspect, traffic.nowUs);
       if (isKnown || isAlerted()) {
         found.with(aspect, Treatment.Quiet.COVERED);
       } else {

@@ -14,6 +14,9 @@ public final class IntruderMemory {
   /** How long an aircraft remains an intruder after it has left the airspace. */
   private static final long INTRUDER_US = 120_000_000;
 
+  /** How long a step, such as an approach or an entry, must be absent to sound again. */
+  private static final long RETURN_US = 60_000_000;
+
   /** The maximum number of remembered steps. Any further one sounds whenever it returns. */
   private static final int STEPS_MAX = 10_000;
 
@@ -40,10 +43,10 @@ public final class IntruderMemory {
   }
 
   /** Notes that the officer is told of a step, and returns whether it is news. */
-  boolean tell(String area, Aspect aspect, long untilUs) {
+  boolean tell(String area, Aspect aspect, long nowUs) {
     var step = new Step(area, aspect);
     return (expiryUsByStep.size() >= STEPS_MAX && !expiryUsByStep.containsKey(step))
-        || expiryUsByStep.put(step, untilUs) == null;
+        || expiryUsByStep.put(step, nowUs + RETURN_US) == null;
   }
 
   /**

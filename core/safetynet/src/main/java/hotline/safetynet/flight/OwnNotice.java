@@ -40,6 +40,9 @@ public record OwnNotice(
    */
   private static final long MATCH_LEAD_TIME_US = 3_600_000_000L;
 
+  /** How long before the end of its route a landing can count as the last one. */
+  private static final long EARLY_LANDING_MAX_US = 300_000_000;
+
   public OwnNotice {
     volumes = List.copyOf(volumes);
     ways = List.copyOf(ways);
@@ -118,7 +121,7 @@ public record OwnNotice(
 
   /**
    * Returns whether an aircraft has flown this flight, and has landed at the end of its route. One
-   * that has landed anywhere else, or at a declared stop, may take off again.
+   * that has landed anywhere else, at a declared stop, or long before the end, may take off again.
    */
   boolean isFinishedBy(Strip strip, long clockOffsetUs) {
     PositionFix ground = strip.ground();
@@ -127,6 +130,7 @@ public record OwnNotice(
         && !strip.isUnconfirmed()
         && ground != null
         && routeEnd != null
+        && strip.sinceUs() + clockOffsetUs >= routeEnd.atUs() - EARLY_LANDING_MAX_US
         && ground.position().distanceMm(routeEnd.position()) <= GroundStop.RANGE_MM
         && stopOf(strip, clockOffsetUs).isEmpty();
   }

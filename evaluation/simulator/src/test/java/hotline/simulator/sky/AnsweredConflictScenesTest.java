@@ -172,6 +172,69 @@ class AnsweredConflictScenesTest extends ArrangedScenes {
     assertThat(conflict(scene.south).offersMoveOnGround()).isFalse();
   }
 
+  @Test
+  void unableSoundsAgainAfterTheConflictHasBecomeWorse() {
+    launchAndAnswer(block("HAWK1", BLOCK), block("ORLAN1", SOUTHS_BLOCK), Answers.UNABLE);
+    amendSouth(SOUTHS_BLOCK.between(11_000, 19_000));
+    assertAskedAgainOf("south");
+    noteCounts();
+
+    answer(scene.south, AnswerWord.UNABLE);
+
+    assertThat(countNorthsSounds()).as("North has to decide").isEqualTo(northsSoundCount + 1);
+  }
+
+  @Test
+  void unableAfterWilcoSounds() {
+    launchAndAnswer(block("HAWK1", BLOCK), block("ORLAN1", SOUTHS_BLOCK), Answers.WILCO);
+    amendSouth(SOUTHS_BLOCK.between(11_000, 19_000));
+    noteCounts();
+
+    answer(scene.south, AnswerWord.UNABLE);
+
+    assertThat(countNorthsSounds()).isEqualTo(northsSoundCount + 1);
+  }
+
+  @Test
+  void conflictThatIsPutOffForLongSoundsBeforeItsNewStart() {
+    SceneArea souths = SOUTHS_BLOCK.from(0).until(2_600);
+    declareBoth(BLOCK, souths);
+    activate(scene.north, hawk);
+    activate(scene.south, orlan);
+    play(25);
+    amendSouth(souths.from(1_900));
+    play(20);
+    noteCounts();
+
+    scene.playUntil(1_800);
+
+    assertThat(countNorthsSounds()).isEqualTo(northsSoundCount + 1);
+  }
+
+  @Test
+  void ourOwnAmendmentThatWorsensAConflictSounds() {
+    SceneArea ours = BLOCK.between(10_000, 14_500);
+    launchAndAnswer(block("HAWK1", ours), block("ORLAN1", SOUTHS_BLOCK), Answers.BOTH_UNABLE);
+
+    scene.north.submits(block("HAWK1", BLOCK).toBuilder().entity(hawk).build());
+    play(4);
+
+    assertThat(countNorthsSounds()).isEqualTo(northsSoundCount + 1);
+  }
+
+  @Test
+  void amendmentThatSouthDoesNotDiscloseSounds() {
+    launchAndAnswer(block("HAWK1", BLOCK), block("ORLAN1", SOUTHS_BLOCK), Answers.WILCO);
+    scene.south.submits(
+        block("ORLAN1", SOUTHS_BLOCK.between(11_000, 19_000)).toBuilder().entity(orlan).build());
+    scene.sky().cutLink("south", "north");
+    scene.sky().cutLink("north", "south");
+
+    play(18);
+
+    assertThat(countNorthsSounds()).isGreaterThan(northsSoundCount);
+  }
+
   private void launchAndAnswer(
       NoticeRequest.Declare north, NoticeRequest.Declare south, Answers answers) {
     declareBoth(north, south);
