@@ -200,13 +200,13 @@ class AnsweredConflictScenesTest extends ArrangedScenes {
     SceneArea souths = SOUTHS_BLOCK.from(0).until(2_600);
     declareBoth(BLOCK, souths);
     activate(scene.north, hawk);
-    activate(scene.south, orlan);
     play(25);
-    amendSouth(souths.from(1_900));
+    amendSouth(souths.from(1_150));
     play(20);
     noteCounts();
 
-    scene.playUntil(1_800);
+    assertThat(conflict(scene.north).overlapStart()).isAfter(at(1_000));
+    scene.playUntil(270);
 
     assertThat(countNorthsSounds()).isEqualTo(northsSoundCount + 1);
   }
