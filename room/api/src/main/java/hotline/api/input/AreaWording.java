@@ -52,6 +52,11 @@ public final class AreaWording {
     this.landmarks = landmarks;
   }
 
+  /** Describes a circle by the coordinates of its centre. */
+  public Sentence describeCircle(long latNanodegrees, long lngNanodegrees, long radiusMm) {
+    return describe(List.of(new Position(latNanodegrees, lngNanodegrees)), radiusMm);
+  }
+
   /**
    * Describes a circle (one point), a corridor (several points), or a polygon (a radius of 0).
    *

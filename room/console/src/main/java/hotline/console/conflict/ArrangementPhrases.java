@@ -1,6 +1,5 @@
 package hotline.console.conflict;
 
-import hotline.airspace.Position;
 import hotline.alarms.SpokenTimes;
 import hotline.alarms.TitleNames;
 import hotline.api.view.ArrangementViews.ArrangementRegion;
@@ -56,7 +55,6 @@ public final class ArrangementPhrases {
   /** Returns the words that are read out to the pilot. Their area contains the agreed one. */
   public static Sentence forPilot(PageContext page, PilotReminder reminder) {
     ArrangementRegion region = reminder.arrangement().region();
-    var centre = new Position(region.centre().latNanodegrees(), region.centre().lngNanodegrees());
     return Sentence.of(
         "arrangement.pilot",
         new TitleNames.Identifier(reminder.name()),
@@ -64,7 +62,10 @@ public final class ArrangementPhrases {
             .fieldReader()
             .placeReader()
             .areaWording()
-            .describe(List.of(centre), region.radiusMm()),
+            .describeCircle(
+                region.centre().latNanodegrees(),
+                region.centre().lngNanodegrees(),
+                region.radiusMm()),
         SpokenTimes.of(region.start(), page.now()),
         SpokenTimes.of(region.end().plusSeconds(59), page.now()),
         reminder.arrangement().instruction());
