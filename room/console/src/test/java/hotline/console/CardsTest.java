@@ -69,7 +69,7 @@ class CardsTest {
 
   @Test
   void conflictBeyondTheMinimaSaysWhyItIsListed() {
-    String reason = "The declared paths keep the minima";
+    String reason = "Separation can be lost. These figures hold only if";
 
     assertThat(conflictCard(12_408_400, 0)).contains("Closest 6.7 NM and 0 ft", reason);
     assertThat(conflictCard(6_852_400, 1_000)).contains(reason);
