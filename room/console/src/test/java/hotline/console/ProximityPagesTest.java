@@ -24,7 +24,8 @@ class ProximityPagesTest {
     var _ = screen.postForm("/act/todo/accept", "item=proximity:4.2");
     var _ = screen.postForm("/act/todo/accept", "item=proximity:3.1");
     assertThat(screen.fetchHtml("/todo"))
-        .containsSubsequence("traffic:8", "Traffic is inside", "in or near", "has ended")
+        .containsSubsequence(
+            "traffic:8", "is inside the airspace of our flight", "in or near", "has ended")
         .containsPattern("\"unaccepted\"\\s+data-key=\"proximity:3.2\"")
         .containsPattern("\"accepted\"\\s+data-key=\"proximity:4.2\"")
         .containsPattern("\"unseen\"\\s+data-key=\"proximity:5.2\"");
