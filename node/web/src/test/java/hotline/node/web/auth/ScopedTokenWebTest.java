@@ -46,7 +46,7 @@ class ScopedTokenWebTest {
           TokenScope.READ,
           "",
           TokenScope.DECLARE,
-          "/notices(/batch|/draft|/check|/./(shift|exact|retime|meeting|ready|take-off|state|lock|flown-by|find-shift|find-moves))?"
+          "/notices(/batch|/draft|/check|/scramble|/./(shift|exact|retime|meeting|ready|take-off|state|lock|flown-by|find-shift|find-moves))?"
               + "|/import(/review|/declare)?|/notices/./(reschedule|take-off-time|change|private-state)",
           TokenScope.URGENT,
           "/stop|/keep-out|/messages/./details",
