@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * A command that reads stored data, and its output in the build that wrote the data.
@@ -116,8 +117,19 @@ record Reading(String party, String command, JsonNode output) {
           .forEach(lock -> differences.add("the lock " + lock + " is missing from " + other));
       return differences;
     }
-    compare(party + ": " + command + ": ", output, other, differences);
+    compare(party + ": " + command + ": ", withoutUnsetEncoding(output), other, differences);
     return differences;
+  }
+
+  /** Removes an empty setting {@code encoding}, which is now listed only if it has a value. */
+  private static JsonNode withoutUnsetEncoding(JsonNode saved) {
+    JsonNode copy = saved.deepCopy();
+    if (copy.path("mapping") instanceof ArrayNode mapping) {
+      mapping.removeIf(each ->
+          each.path("name").asString().equals("encoding")
+              && each.path("value").asString().isEmpty());
+    }
+    return copy;
   }
 
   private static boolean includesLock(JsonNode actual, JsonNode saved) {

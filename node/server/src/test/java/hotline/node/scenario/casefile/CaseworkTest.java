@@ -263,7 +263,12 @@ class CaseworkTest {
       assertThat(line.south().casework().waitingItems())
           .allMatch(item -> item.party().equals(NORTH) && !item.seen())
           .extracting(WaitingItem::kind)
-          .containsExactly(WaitingKind.BREACH, WaitingKind.INCIDENT, WaitingKind.CASE, WaitingKind.TERMS, WaitingKind.OFFER_ACCEPTED);
+          .containsExactly(
+              WaitingKind.BREACH,
+              WaitingKind.INCIDENT,
+              WaitingKind.CASE,
+              WaitingKind.TERMS,
+              WaitingKind.OFFER_ACCEPTED);
       assertThat(north.casework().waitingItems()).isEmpty();
 
       assertSucceeded(line.south().submit(new WaitingItemRequest.MarkSeen(breach)));
