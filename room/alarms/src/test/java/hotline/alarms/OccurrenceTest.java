@@ -248,6 +248,35 @@ class OccurrenceTest {
   }
 
   @Test
+  void undisclosedConflictThatIsPutOffForLongSoundsBeforeItsNewStart() {
+    showPossibleConflict(-600);
+    var _ = readAfter(20);
+    var _ = acknowledge(sounding().getFirst().key());
+    showPossibleConflict(1_200);
+    assertThat(readAfter(20)).noneMatch(TodoItem::sounds);
+
+    // The clock of this test stands still, so the start comes nearer instead.
+    showPossibleConflict(800);
+    assertThat(sounding()).hasSize(1);
+  }
+
+  private void showPossibleConflict(int startS) {
+    var period = new FlightViews.ConflictPeriod(NOW.plusSeconds(startS), NOW.plusSeconds(7_200));
+    var possible =
+        with(
+            ItemScenarios.conflict(),
+            "certainty",
+            Certainty.POSSIBLE,
+            "overlapStart",
+            period.start(),
+            "overlapEnd",
+            period.end(),
+            "meetings",
+            List.of(period));
+    show(ItemScenarios.listing("conflicts", possible));
+  }
+
+  @Test
   void overdueFlightSoundsAgainWhenAnotherFlightComesNear() {
     show(ItemScenarios.of(ItemKind.OUT_OF_TIME_FLIGHT));
     var _ = acknowledge(sounding().getFirst().key());
