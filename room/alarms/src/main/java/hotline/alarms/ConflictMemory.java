@@ -106,14 +106,17 @@ final class ConflictMemory {
         pair.isSounding &= item.sounds();
         if (isExact(conflict)) {
           pair.doubtSinceNs = null;
-          List<String> news = ConflictNews.in(item.key());
-          boolean isPutOff = isPutOff(pair.acknowledged, conflict);
-          pair.told.removeIf(each -> !ConflictNews.lasts(each, isPutOff) && !news.contains(each));
         } else if (pair.doubtSinceNs == null) {
           pair.doubtSinceNs = nowNs;
         }
+        if (isBeingCompared(pair, nowNs)) {
+          continue;
+        }
+        List<String> news = ConflictNews.in(item.key());
+        boolean isPutOff = isPutOff(pair.acknowledged, conflict);
+        pair.told.removeIf(each -> !ConflictNews.lasts(each, isPutOff) && !news.contains(each));
         Acknowledged known = pair.acknowledged;
-        if (known == null || isBeingCompared(pair, nowNs)) {
+        if (known == null) {
           continue;
         }
         if (!isWorse(known, conflict)) {

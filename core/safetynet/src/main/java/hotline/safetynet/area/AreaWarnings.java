@@ -277,6 +277,11 @@ public final class AreaWarnings {
     }
 
     @Override
+    public boolean isRenewed(String area, Intrusion intrusion) {
+      return approaches.isRenewed(area, intrusion);
+    }
+
+    @Override
     public boolean joinsSteps() {
       return !airspace.soundsAll;
     }

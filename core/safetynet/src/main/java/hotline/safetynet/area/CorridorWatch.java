@@ -2,6 +2,7 @@ package hotline.safetynet.area;
 
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.safetynet.flight.IdentifiedFlight;
 import hotline.safetynet.flight.Strip;
@@ -136,21 +137,43 @@ final class CorridorWatch {
             .filter(each -> isFlownInSight(each, source))
             .map(each -> each.title().flight())
             .collect(Collectors.toSet());
+    return new FlightsInSight(picture.nowUs(), accountedFor, findAirborne(flights), onTheirPaths);
+  }
+
+  /**
+   * Returns {@link FlightsInSight#airborne}. Identifiers can be shared, as when a relief takes the
+   * call sign of the aircraft on station. A track therefore stands for a flight's aircraft only if
+   * no other track fits as well, and this is the only active flight that it fits.
+   */
+  private Map<EntityId, List<String>> findAirborne(List<IdentifiedFlight> flights) {
+    Map<String, Set<EntityId>> activeFlightsByTrack = new HashMap<>();
+    for (IdentifiedFlight flight : flights) {
+      if (flight.notice().state() != NoticeState.ACCEPTED) {
+        for (String id : flight.tracks()) {
+          activeFlightsByTrack
+              .computeIfAbsent(id, _ -> new HashSet<>())
+              .add(flight.notice().entity());
+        }
+      }
+    }
     Map<EntityId, List<String>> airborne = new HashMap<>();
     for (IdentifiedFlight flight : flights) {
       List<String> tracks =
           flight.unfinished().stream()
+              .filter(each -> each.candidates() <= 1)
+              .map(Strips.Claim::aircraft)
               .filter(each -> each.strip().state() == Strip.State.AIRBORNE)
               .filter(each -> !each.strip().isUnconfirmed())
               .flatMap(each -> Stream.ofNullable(each.track()))
               .map(Track::id)
+              .filter(id -> Set.of(flight.notice().entity()).equals(activeFlightsByTrack.get(id)))
               .filter(id -> scene.isReliablyChecked(id) && scene.slowPositionAge(id).isEmpty())
               .toList();
       if (tracks.size() == flight.unfinished().size()) {
         airborne.put(flight.notice().entity(), tracks);
       }
     }
-    return new FlightsInSight(picture.nowUs(), accountedFor, airborne, onTheirPaths);
+    return airborne;
   }
 
   private boolean isFlownInSight(DeclaredArea area, CorridorSource source) {

@@ -33,8 +33,9 @@ final class RepeatedApproaches {
    * The approaches of one aircraft to one area.
    *
    * @param leastUs the least time to the entry during the last approach that sounded
+   * @param isRenewed whether the latest update has ended a pause or a silent repetition
    */
-  private record Laps(long lastUs, long leastUs, boolean isRepeated) {}
+  private record Laps(long lastUs, long leastUs, boolean isRepeated, boolean isRenewed) {}
 
   /**
    * Identifies an approach. One to a coarse extent and one to an exact volume are distinct, so that
@@ -77,18 +78,27 @@ final class RepeatedApproaches {
 
   private static Laps next(@Nullable Laps known, long aheadUs, boolean isTurning, long nowUs) {
     if (known == null) {
-      return new Laps(nowUs, aheadUs, false);
+      return new Laps(nowUs, aheadUs, false, false);
     }
+    boolean hasReturned = known.isRepeated || nowUs - known.lastUs > GAP_US;
     boolean isRepeated =
-        (known.isRepeated || nowUs - known.lastUs > GAP_US)
+        hasReturned
             && aheadUs > NEARER_SHARE * known.leastUs
             && (isTurning || aheadUs > STRAIGHT_WARNING_US);
     return new Laps(
-        nowUs, isRepeated ? known.leastUs : Math.min(known.leastUs, aheadUs), isRepeated);
+        nowUs,
+        isRepeated ? known.leastUs : Math.min(known.leastUs, aheadUs),
+        isRepeated,
+        hasReturned && !isRepeated);
   }
 
   boolean isRepeated(String area, Intrusion intrusion) {
     Laps known = lapsByApproach.get(new Approach(area, intrusion));
     return known != null && known.isRepeated;
+  }
+
+  boolean isRenewed(String area, Intrusion intrusion) {
+    Laps known = lapsByApproach.get(new Approach(area, intrusion));
+    return known != null && known.isRenewed;
   }
 }

@@ -24,7 +24,8 @@ public enum AirspaceSounds {
   OURS_UNPROTECTED,
   /**
    * A flight of ours whose aircraft are all seen in the air, or have finally landed. An intruder
-   * sounds only if it could lose separation within a minute, and has raised no alert.
+   * sounds only if it could lose separation within a minute, and has raised no alert. One with a
+   * doubtful position or a slow source sounds once.
    */
   OURS_IN_SIGHT;
 

@@ -42,6 +42,9 @@ public final class AreaFindings implements Check {
     /** Returns whether an aircraft approaches no more closely than it did when it last sounded. */
     boolean isRepeated(String area, Intrusion intrusion);
 
+    /** Returns whether an aircraft that had broken off its approach has just come nearer again. */
+    boolean isRenewed(String area, Intrusion intrusion);
+
     /** Returns whether the alerts between pairs cover every aircraft that an area protects. */
     boolean isLeftToAlerts(String area);
 
@@ -303,7 +306,7 @@ public final class AreaFindings implements Check {
       if (!sounds) {
         return;
       }
-      if (row.soundsForApproach()) {
+      if (row.soundsForApproach() || isUncertain()) {
         add(new Aspect(DangerEvent.Type.RAISED, id, UNPROTECTED), ration);
         if (row == AirspaceSounds.OURS_UNSEEN && intrusion.inside()) {
           add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration);
@@ -311,6 +314,11 @@ public final class AreaFindings implements Check {
       } else if (isAlerted() || areas.airborneIn(area).stream().anyMatch(this::isUnwarned)) {
         add(new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH), ration);
       }
+    }
+
+    /** Returns whether the intruder may be far from where it is shown, so that no alert is sure. */
+    private boolean isUncertain() {
+      return traffic.scene.isDoubtful(id) || traffic.scene.slowPositionAge(id).isPresent();
     }
 
     /**
@@ -334,7 +342,10 @@ public final class AreaFindings implements Check {
     /** Adds an aspect that sounds, unless the officer already knows of it. */
     private void add(Aspect aspect, Ration shared) {
       boolean isKnown =
-          sounds && row != AirspaceSounds.EVERY_STEP && !memory.tell(area, aspect, traffic.nowUs);
+          sounds
+              && row != AirspaceSounds.EVERY_STEP
+              && !memory.tell(area, aspect, traffic.nowUs)
+              && !areas.isRenewed(area, intrusion);
       if (isKnown || isAlerted()) {
         found.with(aspect, Treatment.Quiet.COVERED);
       } else {

@@ -117,12 +117,12 @@ final class FlightAircraft {
   /** Returns a flight with every track that may be one of its aircraft. */
   static IdentifiedFlight identify(OwnNotice flight, Strips strips) {
     Set<String> tracks = new HashSet<>();
-    List<Strips.Followed> unfinished = new ArrayList<>();
+    List<Strips.Claim> unfinished = new ArrayList<>();
     for (AircraftRole role : AircraftRole.allOf(flight).toList()) {
       Strips.Claim claim = Objects.requireNonNull(strips.claims().get(role));
       tracks.addAll(claim.trackIds());
       if (!flight.isFinishedBy(claim.aircraft().strip(), strips.clockOffsetUs())) {
-        unfinished.add(claim.aircraft());
+        unfinished.add(claim);
       }
     }
     return new IdentifiedFlight(flight.notice(), flight.volumes(), tracks, unfinished);

@@ -14,4 +14,4 @@ import java.util.Set;
  * @param unfinished its aircraft that have not landed at the end of its route
  */
 public record IdentifiedFlight(
-    Notice notice, List<Volume> volumes, Set<String> tracks, List<Strips.Followed> unfinished) {}
+    Notice notice, List<Volume> volumes, Set<String> tracks, List<Strips.Claim> unfinished) {}
