@@ -124,7 +124,7 @@ final class ConflictMemory {
         } else if (item.sounds() && !rationed.contains(conflict.otherParty())) {
           worsenedNsByParty.put(conflict.otherParty(), nowNs);
           pair.acknowledged = null;
-          // The answers to a worse conflict call for new decisions.
+          // The conflict has become worse, so an answer such as UNABLE must sound again.
           pair.told.clear();
           lapsed.add(item);
         }

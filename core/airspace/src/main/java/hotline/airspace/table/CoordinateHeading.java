@@ -38,7 +38,7 @@ final class CoordinateHeading {
 
   private static final int LENGTH_MAX = 80;
 
-  /** Matches one or two words that have a meaning. It saves splitting any other word. */
+  /** Matches one or two known heading words, so that other words need not be split. */
   private static final Pattern KNOWN_WORD =
       Pattern.compile(
           Stream.of(Meaning.values())

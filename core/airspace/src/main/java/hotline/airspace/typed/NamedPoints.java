@@ -39,7 +39,7 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   /** Namesakes this close to each other can both be meant, wherever the line's area ends. */
   private static final long RIVAL_RANGE_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
 
-  /** An own point yields to a namesake only from beyond the reach of a sortie. */
+  /** The distance within which an own point remains a possible meaning of its name. */
   private static final long OWN_POINT_RANGE_MM = 1_000 * TypedDistance.NAUTICAL_MILE_MM;
 
   /** See {@link InputReader#withOwnPoints}. */

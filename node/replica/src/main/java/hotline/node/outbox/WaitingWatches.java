@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The takings and handovers of the watch that wait in the outbox. They count in this party's own
- * room before they are recorded, because officers are relieved while the host is down too.
+ * The statements in the outbox by which an officer takes or hands over the watch. They apply in
+ * this party's room before they are recorded, so that officers can change while the host is down.
  *
  * <p>An instance lasts as long as the node, and is read without a lock. The name of the officer who
  * acknowledges a STOP therefore depends neither on the disk nor on the record being open.

@@ -79,7 +79,7 @@ final class AircraftCards {
   }
 
   private List<Card> assemble(List<TodoItem> items) {
-    // A card that a flight's wrong time will head must not collect the dangers of its intruders.
+    // The airspace of an early or late flight comes last, so that intruders get their own cards.
     items.stream()
         .filter(each -> each.isDanger() && each.rank() != TodoItem.Rank.PAST)
         .sorted(
