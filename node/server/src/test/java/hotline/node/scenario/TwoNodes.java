@@ -77,7 +77,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The nodes run in simulated time from {@link #START}, with seeded keys and nonces. Time passes
  * only in {@link #waitUntil} and while a request waits for its outcome, so a test must not call the
- * nodes from several threads. A test of ports, processes or races uses {@link #inRealTime}.
+ * nodes from several threads. A test of ports, connectors, processes or races uses {@link
+ * #inRealTime}.
  */
 public final class TwoNodes implements AutoCloseable {
   public static final String NORTH = "north";
@@ -286,8 +287,8 @@ public final class TwoNodes implements AutoCloseable {
   }
 
   public Node start(String party) throws IOException {
-    if (servesHttp && time.isSimulated()) {
-      throw new AssertionError("nodes with ports need TwoNodes.inRealTime");
+    if (time.isSimulated() && (servesHttp || !config(party).connectors().tables().isEmpty())) {
+      throw new AssertionError("nodes with ports or connectors need TwoNodes.inRealTime");
     }
     Node node =
         HeadlessNodes.start(

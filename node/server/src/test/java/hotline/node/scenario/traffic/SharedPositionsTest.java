@@ -44,6 +44,7 @@ import hotline.record.cbor.CborMap;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.GateTest;
 import hotline.testkit.RatisInGate;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -138,10 +139,21 @@ class SharedPositionsTest extends SharingScenario {
         .isEqualTo(SOUTH);
   }
 
+  /** Flies South's aircraft towards a flight of North, which has no feed. */
+  private static void warnNorthOfTheAircraft(TwoNodes line) throws IOException {
+    line.start().agreeOnTerms(termsWithSharing(line));
+    ScriptedFlights.activate(line, line.north(), "BLOCK", "47 N 8.25 E", 30_000);
+    ScriptedFlights.activate(line, line.south(), "DARK", "47 N 8.4 E", 30_000);
+    runFeed(line.south());
+    line.waitUntil(
+        () -> !items(line.north(), ItemKind.REPORTED_ALERT).isEmpty(), "North is warned");
+  }
+
   @Test
-  void nodeWithoutAFeedIsWarnedOfAnAircraftInItsAirspace() throws IOException {
+  @RealTime
+  void reportedAlertIsPagedWithoutTheDetailsThatThePagerAsksFor() throws IOException {
     try (RecordingHttpServer pager = new RecordingHttpServer();
-        TwoNodes line = newLine()) {
+        TwoNodes line = withFeeds(TwoNodes.inRealTime(folder))) {
       Files.writeString(
           line.dataFolder(NORTH).resolve("pager.secret"), "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3");
       line.northConnectors =
@@ -156,25 +168,31 @@ class SharedPositionsTest extends SharingScenario {
               details = true
               """
                   .formatted(pager.url()));
-      line.start().agreeOnTerms(termsWithSharing(line));
-      ScriptedFlights.activate(line, line.north(), "BLOCK", "47 N 8.25 E", 30_000);
-      ScriptedFlights.activate(line, line.south(), "DARK", "47 N 8.4 E", 30_000);
-      runFeed(line.south());
+      warnNorthOfTheAircraft(line);
+      String alert = "from positions reported by south";
       line.waitUntil(
-          () -> !items(line.north(), ItemKind.REPORTED_ALERT).isEmpty(), "North is warned");
-      assertThat(items(line.north(), ItemKind.REPORTED_ALERT).getFirst().title().toString())
-          .contains("reported by South", "airspace of our flight BLOCK");
+          () -> pager.requests().stream().anyMatch(each -> each.body().contains(alert)),
+          "the alert is paged");
 
       assertSucceeded(line.south().submit(MessageRequest.Send.toAll(MessageKind.STOP, null, null)));
       line.waitUntil(
           () -> pager.requests().stream().anyMatch(each -> each.body().contains("STOP")),
           "the later STOP is paged");
-      // The alert is paged, but without its details, although this pager asks for them.
+
       assertThat(pager.requests())
-          .filteredOn(each -> each.body().contains("from positions reported by south"))
+          .filteredOn(each -> each.body().contains(alert))
           .singleElement()
           .satisfies(
               each -> assertThat(each.body()).doesNotContain("Detail", "details", "BLOCK", "DARK"));
+    }
+  }
+
+  @Test
+  void nodeWithoutAFeedIsWarnedOfAnAircraftInItsAirspace() throws IOException {
+    try (TwoNodes line = newLine()) {
+      warnNorthOfTheAircraft(line);
+      assertThat(items(line.north(), ItemKind.REPORTED_ALERT).getFirst().title().toString())
+          .contains("reported by South", "airspace of our flight BLOCK");
 
       line.unreachableTargets.put(NORTH + " POSITIONS", true);
       awaitState(line, line.north(), SharingState.INTERRUPTED);

@@ -48,10 +48,11 @@ abstract class SharingScenario {
   }
 
   TwoNodes newLine(Aircraft... seenByNorth) throws IOException {
-    TwoNodes line =
-        getClass().isAnnotationPresent(RealTime.class)
-            ? TwoNodes.inRealTime(folder)
-            : new TwoNodes(folder);
+    boolean isRealTime = getClass().isAnnotationPresent(RealTime.class);
+    return withFeeds(isRealTime ? TwoNodes.inRealTime(folder) : new TwoNodes(folder), seenByNorth);
+  }
+
+  TwoNodes withFeeds(TwoNodes line, Aircraft... seenByNorth) throws IOException {
     if (seenByNorth.length > 0) {
       line.northTrafficConfig = ScriptedFlights.feed(folder.resolve("north.csv"), seenByNorth);
     }
