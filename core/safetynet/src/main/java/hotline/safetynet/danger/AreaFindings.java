@@ -323,7 +323,7 @@ public final class AreaFindings implements Check {
 
     /**
      * Returns whether the intruder could soon come too close to an aircraft, without a fresh alert.
-     * The prediction expects an aircraft to level off or to roll out, and so can be late.
+     * An alert comes only once a manoeuvre has begun, which can be less than a minute ahead.
      */
     private boolean isUnwarned(String ours) {
       return !freshAlertsByPair.containsKey(pairWith(ours))

@@ -5,12 +5,15 @@ import hotline.traffic.separation.RelativeMotion;
 
 /** Finds the pairs that could lose separation, whether or not that is predicted. */
 public final class SeparationReach {
+  /** The vertical rate of a climb or descent that has not yet begun, which is 3,000 ft/min. */
+  private static final double UNANNOUNCED_RATE_FPS = 3_000 / 60.0;
+
   private SeparationReach() {}
 
   /**
-   * Returns whether two watched aircraft could lose separation within the given time. Each may
-   * continue or end its present turn, climb or descent. Unlike an alert, this ignores how likely
-   * that is.
+   * Returns whether two watched aircraft could lose separation within the given time. Both may turn
+   * towards each other at once. Their heights may go on converging, and one of them may also begin
+   * to climb or descend. Unlike an alert, this ignores how likely that is.
    */
   public static boolean mayLoseSeparation(Scene scene, String first, String second, int seconds) {
     AircraftSnapshot one = scene.findAircraft(first);
@@ -19,26 +22,16 @@ public final class SeparationReach {
       return false;
     }
     Minima minima = scene.minimaOf(first, second).between(one, 0, other, 0);
+    double reachM = (one.speedMps() + other.speedMps()) * seconds;
     for (RelativeMotion each : scene.possibleMotions(first, second)) {
-      double leastFt = Double.POSITIVE_INFINITY;
-      for (int inS = 0; inS <= seconds; inS++) {
-        leastFt = Math.min(leastFt, each.vertical(inS));
-        double leastM =
-            Math.max(
-                each.horizontalM(inS) - turnedM(one, inS) - turnedM(other, inS),
-                each.horizontalM(0) - (one.speedMps() + other.speedMps()) * inS);
-        if (minima.areLost(Math.max(0, leastM) * 1000, leastFt)) {
-          return true;
-        }
+      double closureFps = Math.max(0, -Math.signum(each.above()) * each.climb());
+      double reachFt = (closureFps + UNANNOUNCED_RATE_FPS) * seconds;
+      if (minima.areLost(
+          Math.max(0, each.horizontalM(0) - reachM) * 1000,
+          Math.max(0, each.vertical(0) - reachFt))) {
+        return true;
       }
     }
     return false;
-  }
-
-  /** Returns how far its present turn can take an aircraft from its straight course. */
-  private static double turnedM(AircraftSnapshot state, int seconds) {
-    return RelativePath.isTurning(state)
-        ? state.speedMps() * Math.abs(state.turnRadiansPerS()) * seconds * seconds / 2
-        : 0;
   }
 }

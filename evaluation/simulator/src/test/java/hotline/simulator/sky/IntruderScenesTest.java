@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -302,21 +303,33 @@ class IntruderScenesTest extends FollowedFlightScenes {
     scene.mustList("^(STEP_NOT_RECORDED|UNDECLARED_FLIGHT)");
   }
 
-  @Test
-  void separatedIntruderSoundsWhenItBeginsToDescend() {
+  @ParameterizedTest
+  @CsvSource({"12000, 2000", "14000, 3000"})
+  void separatedIntruderSuddenlyDescends(int feet, int feetPerMinute) {
     SceneAircraft hawk = patrolling();
-    scene.aircraft("OTHER", 3, 0).flies(0, 120, 12_000).at(30).heightTo(10_000, 2_000);
+    SceneAircraft other = scene.aircraft("OTHER", 3, 0).flies(0, 120, feet);
+    other.at(60).heightTo(10_000, feetPerMinute);
     scene.north.launches(circle(30), hawk);
-    scene.playUntil(36);
-    scene.mustHaveSounded(30, 36, TRAFFIC);
+    mustSoundAMinuteAhead(hawk, other, 0);
   }
 
   @Test
-  void separatedIntruderSoundsWhenItBeginsToTurn() {
+  void separatedIntruderSuddenlyTurns() {
     SceneAircraft hawk = patrolling();
-    scene.aircraft("OTHER", 7, 0).flies(0, 240, 10_000).at(60).turnsTo(250, -3);
+    SceneAircraft other = scene.aircraft("OTHER", 7, 0).flies(0, 240, 10_000);
+    other.at(60).turnsTo(250, -3);
     scene.north.launches(circle(30), hawk);
-    scene.playUntil(66);
-    scene.mustHaveSounded(60, 66, TRAFFIC);
+    mustSoundAMinuteAhead(hawk, other, 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3, 15000", "12, 10000"})
+  void intruderThatNoManoeuvreBringsTooCloseWithinAMinuteIsSilent(int eastNm, int feet) {
+    SceneAircraft hawk = patrolling();
+    var _ = scene.aircraft("OTHER", eastNm, 0).flies(0, 120, feet);
+    scene.north.launches(circle(30), hawk);
+    scene.playUntil(90);
+    scene.mustList("^PROXIMITY .*OTHER");
+    scene.mustNotHaveSounded(0, 90, "");
   }
 }
