@@ -92,9 +92,9 @@ public record ChangeOfPlan(
   }
 
   /**
-   * Returns the legs for an aircraft that proceeds direct to their next point. If a track shows
-   * where it turns, they need no block for a corner, which allows for a return to the centre line.
-   * The way to that point covers any turn instead.
+   * Returns the changed sortie for an aircraft that proceeds direct to its next point. A corner
+   * normally has a block in which the aircraft can return to the centre line. If a track shows
+   * where the aircraft turns, that block is omitted, because the way to the point covers any turn.
    */
   public Sortie flownDirect(Sortie next) {
     List<ExactVolume> ahead = during(next.volumes(), fromUs, Long.MAX_VALUE);

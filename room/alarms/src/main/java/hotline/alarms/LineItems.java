@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the to-do items for the line itself: the parties' statuses, offers, the record, and this
@@ -73,7 +74,7 @@ final class LineItems {
     boolean part = party.parts().stream().anyMatch(each -> each.state() == PartyState.SUSPENDED);
     if (wholeLine) {
       items.add(
-          suspensionItem(party, party.statementId() + "-false", Sentence.of("todo.suspended", name))
+          suspensionItem(party, party.statementId(), /* isWholeLine= */ true)
               .withRaised(party.said())
               .withTime(party.effective())
               .withStatement(party.statementId()));
@@ -83,7 +84,7 @@ final class LineItems {
           suspensionsOf(party, true).stream().reduce((_, later) -> later);
       String id = latest.map(TermsViews.ChannelWord::statementId).orElse(party.party());
       items.add(
-          suspensionItem(party, id, Sentence.of("todo.suspended.part", name))
+          suspensionItem(party, id, /* isWholeLine= */ false)
               .withRaised(latest.map(TermsViews.ChannelWord::said).orElse(null)));
     }
     Instant restored = party.restored();
@@ -97,19 +98,32 @@ final class LineItems {
     }
   }
 
-  private static TodoItem suspensionItem(Views.PartyStatus party, String id, Sentence title) {
-    TodoItem item =
-        TodoItem.of(ItemKind.SUSPENSION, "suspended:" + id, party, title).withParty(party.party());
+  /**
+   * Returns the key of a suspension, which is the same before and after it is recorded, so that it
+   * sounds only once. It changes when an announced suspension begins. Stored acknowledgements
+   * contain these keys.
+   */
+  static String suspensionKey(@Nullable String statementId, boolean isWholeLine, boolean isLater) {
+    return "suspended:" + statementId + (isWholeLine || isLater ? "-" + isLater : "");
+  }
+
+  private static TodoItem suspensionItem(
+      Views.PartyStatus party, @Nullable String statementId, boolean isWholeLine) {
+    String key = suspensionKey(statementId, isWholeLine, /* isLater= */ false);
+    Sentence title =
+        Sentence.of(
+            isWholeLine ? "todo.suspended" : "todo.suspended.part",
+            TitleNames.party(party.party()));
+    TodoItem item = TodoItem.of(ItemKind.SUSPENSION, key, party, title).withParty(party.party());
     return party.own() ? item.withState(State.QUIET) : item;
   }
 
-  /** Adds an item with the key that {@link UnrecordedItems} uses, so that it sounds only once. */
   private void addAnnouncementItem(TermsViews.ChannelWord suspension) {
     boolean wholeLine = UnrecordedItems.isWholeLine(suspension);
     TodoItem item =
         TodoItem.of(
                 ItemKind.ANNOUNCED_SUSPENSION,
-                "suspended:" + suspension.statementId() + "-true",
+                suspensionKey(suspension.statementId(), wholeLine, /* isLater= */ true),
                 suspension,
                 Sentence.of(
                     wholeLine ? "todo.will-suspend" : "todo.will-suspend.part",

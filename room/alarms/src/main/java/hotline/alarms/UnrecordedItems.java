@@ -132,7 +132,7 @@ final class UnrecordedItems {
     String title = wholeLine ? "todo.unrecorded.suspended" : "todo.unrecorded.suspended.part";
     return TodoItem.of(
             ItemKind.UNRECORDED_SUSPENSION,
-            "suspended:" + statement.id() + (wholeLine || later ? "-" + later : ""),
+            LineItems.suspensionKey(statement.id(), wholeLine, later),
             statement,
             Sentence.of(
                 later ? "todo.unrecorded.will-suspend" : title,

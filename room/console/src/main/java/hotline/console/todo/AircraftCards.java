@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,17 +66,22 @@ final class AircraftCards {
   }
 
   private final PageContext page;
+  private final Set<String> mistimedFlights;
   private final Map<String, Draft> draftsByKey = new LinkedHashMap<>();
   private final Set<String> joinedKeys = new HashSet<>();
   private @Nullable List<AircraftStrip> strips;
 
-  private AircraftCards(PageContext page) {
+  private AircraftCards(PageContext page, List<TodoItem> items) {
     this.page = page;
+    mistimedFlights =
+        items.stream()
+            .flatMap(each -> RelatedItems.mistimedFlight(each).stream())
+            .collect(Collectors.toSet());
   }
 
   /** Returns the cards in the order of the items. Every item is on at least one card. */
   static List<Card> of(PageContext page, List<TodoItem> items) {
-    return new AircraftCards(page).assemble(items);
+    return new AircraftCards(page, items).assemble(items);
   }
 
   private List<Card> assemble(List<TodoItem> items) {
@@ -84,8 +90,8 @@ final class AircraftCards {
         .filter(each -> each.isDanger() && each.rank() != TodoItem.Rank.PAST)
         .sorted(
             Comparator.comparing((TodoItem each) -> !Gravity.isOpenDanger(each))
-                .thenComparing(each -> isAirspaceOfMistimedFlight(each, items)))
-        .forEachOrdered(each -> addDanger(each, items));
+                .thenComparing(this::isAirspaceOfMistimedFlight))
+        .forEachOrdered(this::addDanger);
     joinWarnings(items);
     List<Draft> open =
         draftsByKey.values().stream()
@@ -139,7 +145,7 @@ final class AircraftCards {
             item, aircraft -> here.stream().anyMatch(each -> aircraft.id().equals(each.track())));
   }
 
-  private void addDanger(TodoItem danger, List<TodoItem> items) {
+  private void addDanger(TodoItem danger) {
     Draft opened = new Draft(danger);
     Set<Draft> existing = new LinkedHashSet<>();
     for (EndangeredAircraft aircraft : EndangeredAircraft.of(danger)) {
@@ -152,7 +158,7 @@ final class AircraftCards {
       }
     }
     existing.forEach(draft -> join(draft, danger));
-    if (existing.isEmpty() || (!opened.aircraft.isEmpty() && !merelyRepeats(opened, items))) {
+    if (existing.isEmpty() || (!opened.aircraft.isEmpty() && !merelyRepeats(opened))) {
       draftsByKey.put(danger.key(), opened);
     }
   }
@@ -161,20 +167,18 @@ final class AircraftCards {
    * Returns whether the card of a flight would only repeat a line of other cards. That is so if all
    * its intruders are ours and have cards, and the flight has no cause to show.
    */
-  private static boolean merelyRepeats(Draft opened, List<TodoItem> items) {
+  private boolean merelyRepeats(Draft opened) {
     return opened.item.subject() instanceof ProximityViews.Warning area
         && opened.aircraft.stream().allMatch(each -> each.track() == null)
         && area.aircraft().size() == area.aircraftCount()
         && area.aircraft().stream().allMatch(each -> each.aircraft().own())
-        && !isAirspaceOfMistimedFlight(opened.item, items);
+        && !isAirspaceOfMistimedFlight(opened.item);
   }
 
-  private static boolean isAirspaceOfMistimedFlight(TodoItem danger, List<TodoItem> items) {
+  private boolean isAirspaceOfMistimedFlight(TodoItem danger) {
     return danger.subject() instanceof ProximityViews.Warning area
         && area.concernsOurFlight()
-        && items.stream()
-            .flatMap(each -> RelatedItems.mistimedFlight(each).stream())
-            .anyMatch(area.entity()::equals);
+        && mistimedFlights.contains(area.entity());
   }
 
   private void join(Draft draft, TodoItem item) {
