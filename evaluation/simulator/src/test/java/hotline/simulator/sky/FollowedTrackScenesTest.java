@@ -11,6 +11,8 @@ import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lets HAWK1 fly without any press, and checks which tracks the node follows. */
 @GateTest
@@ -143,6 +145,25 @@ class FollowedTrackScenesTest extends FollowedFlightScenes {
 
     scene.playUntil(430);
     assertThat(stateAtSouth(flight)).isEqualTo(NoticeStatus.ENDED);
+  }
+
+  /** The sortie's time runs out before the node has seen it on the ground for three minutes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void overdueFlightNearSouthsSoundsUnlessItIsSeenToHaveLanded(boolean isSeen) {
+    SceneAircraft hawk = leavingAt("HAWK1", 0, 10);
+    lands(hawk, 10);
+    if (!isSeen) {
+      hawk.at(100).vanishes();
+    }
+    String flight = declareSortie(HOP, 10, false);
+    southDeclares(SceneArea.circle(3).around(0, 9).between(0, 4_000).from(900).until(1_200));
+    scene.playUntil(10);
+    reportFlying(flight, null);
+    scene.playUntil(360);
+
+    scene.mustList("^OUT_OF_TIME_FLIGHT");
+    scene.assertSounds(0, 360, "^OUT_OF_TIME_FLIGHT").hasSize(isSeen ? 0 : 1);
   }
 
   @Test

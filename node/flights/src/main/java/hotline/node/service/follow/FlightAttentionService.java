@@ -59,7 +59,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
     this.context = context;
     this.privateStore = privateStore;
     this.undeclaredFlights = undeclaredFlights;
-    untimelyFlights = new UntimelyFlightViews(context, privateStore, coverage);
+    untimelyFlights = new UntimelyFlightViews(context, privateStore, lateFlights.flown(), coverage);
     nextTakeOffs = new NextTakeOffs(context, privateStore, lateFlights.flown());
   }
 

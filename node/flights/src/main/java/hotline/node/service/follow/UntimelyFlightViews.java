@@ -3,6 +3,7 @@ package hotline.node.service.follow;
 import hotline.airspace.Extent;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.view.traffic.FlightCoverage;
+import hotline.flight.life.FlightPhase;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
@@ -13,6 +14,7 @@ import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
+import hotline.node.service.flown.FlownFlights;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.notice.UntimelyFlight;
 import java.io.IOException;
@@ -45,11 +47,17 @@ final class UntimelyFlightViews {
 
   private final ViewContext context;
   private final PrivateStore store;
+  private final FlownFlights flown;
   private final Supplier<FlightCoverage> coverage;
   private final Map<SurroundingsKey, List<Extent>> cachedSurroundings =
       Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_SURROUNDINGS_MAX));
 
-  UntimelyFlightViews(ViewContext context, PrivateStore store, Supplier<FlightCoverage> coverage) {
+  UntimelyFlightViews(
+      ViewContext context,
+      PrivateStore store,
+      FlownFlights flown,
+      Supplier<FlightCoverage> coverage) {
+    this.flown = flown;
     this.coverage = coverage;
     this.context = context;
     this.store = store;
@@ -120,7 +128,13 @@ final class UntimelyFlightViews {
         nearby.stream().limit(NEARBY_NAMED_MAX).map(this::nameOf).toList(),
         isHeld
             && !findNearby(flight, terms, nowUs, nowUs + SOON_US).isEmpty()
-            && (flight.early() || !(isKnownToFollowPath(notice) || isWatchedBroadFlight(notice))));
+            && (flight.early() || mayLingerUnnoticed(notice)));
+  }
+
+  private boolean mayLingerUnnoticed(Notice overdue) {
+    return !(flown.phaseOf(overdue) instanceof FlightPhase.Landed)
+        && !isKnownToFollowPath(overdue)
+        && !isWatchedBroadFlight(overdue);
   }
 
   private String nameOf(Notice notice) {
