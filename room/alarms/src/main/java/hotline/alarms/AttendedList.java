@@ -34,7 +34,7 @@ public final class AttendedList {
     found.replaceAll(each -> each.facts().raised() == null ? each.withRaised(now) : each);
     var evaluation = new Evaluation(found);
     long nowNs = now.toEpochMilli() * 1_000_000;
-    List<TodoItem> items = FormationCards.merge(occurrences.update(evaluation, nowNs));
+    List<TodoItem> items = FormationCards.merge(occurrences.update(evaluation, now, nowNs));
     items.stream()
         .flatMap(each -> each.parts().stream())
         .filter(TodoItem::sounds)

@@ -1,6 +1,7 @@
 package hotline.alarms;
 
 import hotline.alarms.AcknowledgedItems.Entry;
+import hotline.api.query.TodoApi.Acknowledgement;
 import hotline.api.query.TodoItem;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Band;
@@ -8,6 +9,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.ConflictPeriod;
 import hotline.api.view.FlightViews.Place;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers what the room has acknowledged of each pair of flights, whatever their versions. A
  * conflict sounds again only for {@linkplain ConflictNews news}, if it is worse, or if it has left
- * the list and returns.
+ * the list and returns. A conflict that an officer has {@linkplain Conflict#justAccepted accepted}
+ * with a change in flight counts as acknowledged.
  *
  * <p>This class is not thread-safe.
  */
@@ -93,7 +96,7 @@ final class ConflictMemory {
    *
    * @return the items that must sound again even if their keys have not changed
    */
-  List<TodoItem> update(List<TodoItem> items, long nowNs) {
+  List<TodoItem> update(List<TodoItem> items, Instant now, long nowNs) {
     worsenedNsByParty.values().removeIf(each -> nowNs - each >= RATION_NS);
     Set<String> rationed = Set.copyOf(worsenedNsByParty.keySet());
     Map<List<String>, Pair> next = new HashMap<>();
@@ -115,6 +118,12 @@ final class ConflictMemory {
         List<String> news = ConflictNews.in(item.key());
         boolean isPutOff = isPutOff(pair.acknowledged, conflict);
         pair.told.removeIf(each -> !ConflictNews.lasts(each, isPutOff) && !news.contains(each));
+        if (conflict.justAccepted() && isExact(conflict) && item.sounds()) {
+          var by = new Acknowledgement(null, now);
+          pair.acknowledged =
+              new Acknowledged(new Entry(item.occurrenceId(), item.severity(), true, by), conflict);
+          news.stream().filter(ConflictNews::followsFromOwnChange).forEach(pair.told::add);
+        }
         Acknowledged known = pair.acknowledged;
         if (known == null) {
           continue;
@@ -159,7 +168,7 @@ final class ConflictMemory {
     Conflict conflict = item.subjectAs(Conflict.class);
     pair.isSounding |=
         !isBeingCompared(pair, nowNs)
-            || conflict.messageId() != null
+            || (conflict.messageId() != null && !conflict.justAccepted())
             || !ConflictNews.ofArrangement(conflict).isEmpty();
     return pair.isSounding ? item : item.withState(TodoItem.State.QUIET);
   }

@@ -72,6 +72,11 @@ final class ConflictNews {
     return reason.equals(TURN) || reason.equals(UNABLE) || (reason.startsWith(START) && !isPutOff);
   }
 
+  /** Returns whether an officer who accepts a conflict with a change expects this reason. */
+  static boolean followsFromOwnChange(String reason) {
+    return reason.equals(TURN) || reason.startsWith(START) || reason.startsWith(TAKE_OFF);
+  }
+
   /**
    * Returns what the officer has to learn about an arrangement: that one is proposed, that ours was
    * declined, or that it no longer holds. A breach is a danger of the aircraft, and has an item of

@@ -11,6 +11,7 @@ import hotline.api.query.UnrecordedStatementApi.Unrecorded;
 import hotline.api.view.MessagingViews.Message;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -71,13 +72,13 @@ final class Occurrences {
    * Ends the occurrences that are over, and returns the open items with the acknowledged ones
    * silenced or, if acknowledging ends them, removed.
    */
-  List<TodoItem> update(Evaluation evaluation, long nowNs) {
+  List<TodoItem> update(Evaluation evaluation, Instant now, long nowNs) {
     endedById.values().removeIf(each -> nowNs - each.atNs() > ENDED_RETENTION.toNanos());
     if (!acknowledged.isEmpty()) {
       endOccurrences(evaluation, nowNs);
     }
     conflicts
-        .update(evaluation.items(), nowNs)
+        .update(evaluation.items(), now, nowNs)
         .forEach(each -> acknowledged.remove(each.occurrenceId()));
     List<TodoItem> result = new ArrayList<>();
     for (TodoItem item : evaluation.items()) {

@@ -119,7 +119,7 @@ public final class TodoService implements TodoApi {
       latest = evaluation;
       open =
           ConflictItems.soundOnceForEachFlight(
-              FormationCards.merge(occurrences.update(evaluation, nanoTime.getAsLong())));
+              FormationCards.merge(occurrences.update(evaluation, now, nanoTime.getAsLong())));
       alarmCounter.update(observer ? List.of() : open, now);
       latestCards = open.stream().filter(item -> item.parts().size() > 1).toList();
     }

@@ -69,6 +69,7 @@ final class SampleArrangements {
             Sentence.of("arrangement.broad.route")),
         List.of(),
         false,
+        false,
         false);
   }
 }

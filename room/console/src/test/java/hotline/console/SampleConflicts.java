@@ -80,6 +80,7 @@ final class SampleConflicts {
         null,
         List.of(),
         false,
+        false,
         false);
   }
 }

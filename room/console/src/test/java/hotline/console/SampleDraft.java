@@ -87,6 +87,7 @@ final class SampleDraft {
         null,
         List.of(),
         false,
+        false,
         false);
   }
 

@@ -351,6 +351,7 @@ public final class Samples {
         null,
         List.of(),
         false,
+        false,
         false);
   }
 

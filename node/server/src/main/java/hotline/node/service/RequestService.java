@@ -302,7 +302,13 @@ public final class RequestService implements Closeable {
         new TakeOffService(
             planner.advisor(), services.notices, planning, services.permissions, takeOffList);
     var changes =
-        new ChangeService(planner.advisor(), takeOffs, services.notices, planning, takeOffList);
+        new ChangeService(
+            planner.advisor(),
+            takeOffs,
+            services.notices,
+            planning,
+            takeOffList,
+            services.conflicts.accepted());
     clearances = new ClearanceService(services.notices, planning, takeOffList, takeOffs, changes);
     scrambles =
         new ScrambleService(

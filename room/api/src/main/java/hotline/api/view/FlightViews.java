@@ -215,6 +215,8 @@ public final class FlightViews {
    * @param answered whether {@code toMove} has answered the request to move
    * @param onlyOursOnGround whether the other party's flight is active, and this party's has not
    *     left
+   * @param justAccepted whether an officer of this party has just made a change in flight whose
+   *     answer named this conflict
    */
   public record Conflict(
       String reference,
@@ -244,7 +246,8 @@ public final class FlightViews {
       @Nullable Arrangement proposal,
       List<ConflictPeriod> meetings,
       Boolean answered,
-      Boolean onlyOursOnGround) {
+      Boolean onlyOursOnGround,
+      Boolean justAccepted) {
     /** Treats the overlap as the only meeting if no meetings are known. */
     public Conflict {
       meetings =

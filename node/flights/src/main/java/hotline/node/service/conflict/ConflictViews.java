@@ -63,6 +63,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
   private final MessageViews messageViews;
   private final PrivateStore store;
   private final ArrangementViewBuilder arrangementViews;
+  private final AcceptedConflicts accepted;
   final Arrangements arrangements;
 
   /** Describing a place takes several geodesics, and every update of a page lists all conflicts. */
@@ -83,6 +84,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
     this.conflictTracker = conflictTracker;
     this.messageViews = messageViews;
     this.store = store;
+    accepted = new AcceptedConflicts(context.clock());
     arrangementViews =
         new ArrangementViewBuilder(context, new ArrangementWatch(context, lives, traffic, dangers));
     arrangements =
@@ -135,6 +137,10 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
           .ifPresent(each -> ids.remove(each.proposal().message().id()));
     }
     return ids.stream().map(StatementId::toString).collect(Collectors.toSet());
+  }
+
+  public AcceptedConflicts accepted() {
+    return accepted;
   }
 
   public ArrangedFlights arrangedFlights() {
@@ -338,7 +344,8 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
             .orElse(null),
         exact == null ? List.of() : exact.meetings().stream().map(ConflictViews::toView).toList(),
         answer.isPresent(),
-        isOpen && declared.filter(this::isOnlyOursOnGround).isPresent());
+        isOpen && declared.filter(this::isOnlyOursOnGround).isPresent(),
+        accepted.contains(pairState.own(), pairState.other()));
   }
 
   private boolean isOnlyOursOnGround(PairState pairState) {

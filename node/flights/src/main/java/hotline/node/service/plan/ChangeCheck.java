@@ -2,6 +2,7 @@ package hotline.node.service.plan;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.RefusedException;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
@@ -11,6 +12,7 @@ import hotline.flight.KnownTraffic.Kind;
 import hotline.flight.Timing;
 import hotline.flight.Unexamined;
 import hotline.line.base.EntityId;
+import hotline.line.base.NoticeRef;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
 import hotline.node.own.MoveRestrictionStore.FlightLocks;
@@ -20,10 +22,13 @@ import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks the options of one change in flight. Only what the flight does not meet already, at about
@@ -173,6 +178,34 @@ final class ChangeCheck {
                 node.traffic().nameOf(it.getKey()),
                 TakeOffAnswers.minuteOf(it.getValue())))
         .toList();
+  }
+
+  /** Returns the caution that names what the flight meets with or without a change, if anything. */
+  Sentence describeRemaining(Result result) {
+    return node.traffic().name("plan.caution.remains", result.remaining().stream());
+  }
+
+  /** Returns the flights that an option meets, if an answer has named them as it would now. */
+  List<NoticeRef> flightsNamedBy(TakeOffAnswer shown, Option option) {
+    Result result = check(option);
+    Set<KnownTraffic.Source> named = new HashSet<>();
+    if (shown.cautions().contains(describeRemaining(result))) {
+      result.remaining().stream()
+          .map(Finding::source)
+          .distinct()
+          .limit(node.context().limits().names())
+          .forEach(named::add);
+    }
+    result.obstacles().stream()
+        .collect(Collectors.groupingBy(each -> each.finding().source()))
+        .forEach((source, contacts) -> {
+          if (shown.reasons().containsAll(describe(contacts))) {
+            named.add(source);
+          } else {
+            named.remove(source);
+          }
+        });
+    return named.stream().flatMap(each -> Stream.ofNullable(each.notice())).toList();
   }
 
   /** Returns the caution that a change may make the flight miss an intended meeting, if any. */

@@ -7,6 +7,7 @@ import hotline.api.query.TakeOffApi.TakeOffResult;
 import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
+import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
@@ -14,6 +15,7 @@ import hotline.node.base.Micros;
 import hotline.node.own.FlightChangeStore;
 import hotline.node.service.change.InFlightAmendments;
 import hotline.node.service.change.InFlightAmendments.Option;
+import hotline.node.service.conflict.AcceptedConflicts;
 import hotline.node.service.conflict.ArrangedFlights;
 import hotline.node.service.conflict.ArrangedFlights.Binding;
 import hotline.node.service.declare.PlanningService;
@@ -21,6 +23,7 @@ import hotline.node.service.follow.TakeOffList;
 import hotline.node.service.guidance.ChangePhrases;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.service.notice.WaitingNotices;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -45,7 +48,7 @@ public final class ChangeService {
 
   private final TrafficSurvey.Factory node;
   private final TakeOffService takeOffs;
-
+  private final AcceptedConflicts accepted;
   private final InFlightAmendments amendments;
   private final TakeOffList list;
 
@@ -54,10 +57,11 @@ public final class ChangeService {
       TakeOffService takeOffs,
       NoticeService notices,
       PlanningService planning,
-      TakeOffList list) {
+      TakeOffList list,
+      AcceptedConflicts accepted) {
     node = advisor.surveyFactory();
     this.takeOffs = takeOffs;
-
+    this.accepted = accepted;
     amendments =
         new InFlightAmendments(node.context(), node.store(), notices, planning, node.flown());
     this.list = list;
@@ -120,9 +124,7 @@ public final class ChangeService {
     if (followsTrack && flight.state() == NoticeState.NONCONFORMING) {
       reasons.add(Sentence.of("as-flown.returns"));
     }
-    Set<Sentence> cautions =
-        new LinkedHashSet<>(
-            List.of(node.traffic().name("plan.caution.remains", result.remaining().stream())));
+    Set<Sentence> cautions = new LinkedHashSet<>(List.of(check.describeRemaining(result)));
     cautions.addAll(check.describeEndings(now));
     if (followsTrack
         && (!check.arrangementsEndedBy(now).isEmpty()
@@ -256,7 +258,30 @@ public final class ChangeService {
                     .containsAll(node.dangers().cautionsFor(check.declaredOn(option), terms))))) {
       return Optional.empty();
     }
-    return Optional.of(() -> apply(flight, option, check.arrangementsEndedBy(option), terms));
+    List<NoticeRef> named = option.amends() ? check.flightsNamedBy(shown, option) : List.of();
+    return Optional.of(() ->
+        accepting(
+            flight, named, () -> apply(flight, option, check.arrangementsEndedBy(option), terms)));
+  }
+
+  /**
+   * Makes a change, and accepts its conflicts with the given flights. They are accepted first,
+   * because the nodes can find them before the change returns.
+   */
+  private Reply accepting(Notice flight, List<NoticeRef> others, Supplier<Reply> change) {
+    NoticeRef signed = WaitingNotices.latestVersionOf(node.context().outbox(), flight);
+    var next = new NoticeRef(flight.entity(), signed.version() + 1);
+    accepted.set(next, others);
+    boolean isDone = false;
+    try {
+      Reply reply = change.get();
+      isDone = reply.done();
+      return reply;
+    } finally {
+      if (!isDone) {
+        accepted.set(next, List.of());
+      }
+    }
   }
 
   /**
