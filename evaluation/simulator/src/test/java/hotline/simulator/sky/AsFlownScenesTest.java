@@ -1,7 +1,9 @@
 package hotline.simulator.sky;
 
 import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.as;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import hotline.api.Reply;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
@@ -72,6 +74,23 @@ class AsFlownScenesTest extends ArrangedScenes {
     assertThat(guidance.pilotInstructions()).isEmpty();
     scene.north.submits(new NoticeRequest.Shift(hawk, 2_000L, null, null));
     assertThat(guidance.pilotInstructions()).hasSize(1);
+  }
+
+  @Test
+  void pilotWhoWasNotToldOfAnEarlierMoveIsSentOnlyToPlacesAhead() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000).at(20).turnsTo(46.5, 3);
+    hawk = declare(scene.north, sortie(DOG_LEG.replace("FL150", "FL130"), 0));
+    scene.north.submits(new NoticeRequest.Shift(hawk, 2_000L, null, null));
+    activate(scene.north, hawk);
+    scene.playUntil(95);
+
+    var _ = declareAsFlown();
+
+    assertThat(scene.north.api().guidance().pilotInstructions())
+        .singleElement()
+        .extracting(each -> each.phrase().toString(), as(STRING))
+        .contains("flight level 150", "NM from Jeddah")
+        .containsOnlyOnce("proceed to");
   }
 
   @Test

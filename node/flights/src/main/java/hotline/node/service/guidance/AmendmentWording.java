@@ -25,6 +25,12 @@ final class AmendmentWording {
   /** Entering a flight again can round its times, which is not worth a radio call. */
   private static final Duration TIME_TOLERANCE = Duration.ofSeconds(2);
 
+  /**
+   * How long it takes to read a phrase out. A leg that ends sooner is behind the pilot by then, as
+   * is the leg that <i>Declare as flown</i> ends at the position of the track.
+   */
+  private static final Duration READING_TIME = Duration.ofSeconds(10);
+
   private AmendmentWording() {}
 
   /** An instruction in the released wording of the API, and as it is read out. */
@@ -140,7 +146,7 @@ final class AmendmentWording {
   static Instruction describe(
       Version now, List<Version> earlier, @Nullable Instant amendedInFlight, SpokenPlaces places) {
     boolean isAirborne = amendedInFlight != null;
-    Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight;
+    Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight.plus(READING_TIME);
     List<Sentence> written = new ArrayList<>();
     List<Sentence> levels = new ArrayList<>();
     List<Version> otherLevels =
@@ -320,10 +326,8 @@ final class AmendmentWording {
           && ChangePhrases.directionBetween(lower.levels().getLast(), upper.levels().getFirst())
               > 0;
     }
-    if (lower.levels().size() == 1
-        && upper.levels().size()
-            == 1) { // The band of a level includes its buffers, which can overlap those of the
-      // other level.
+    if (lower.levels().size() == 1 && upper.levels().size() == 1) {
+      // The band of a level includes its buffers, which can overlap those of the other level.
       return lower.band().floor() < upper.band().floor()
           || (lower.band().floor() == upper.band().floor()
               && lower.band().ceiling() < upper.band().ceiling());
