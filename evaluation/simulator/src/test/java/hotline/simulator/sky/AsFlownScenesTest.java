@@ -93,6 +93,22 @@ class AsFlownScenesTest extends ArrangedScenes {
         .containsOnlyOnce("proceed to");
   }
 
+  /** The feed gives only a pressure altitude, so the node cannot confirm the declared altitude. */
+  @Test
+  void reportedFlightAtAnAltitudeReturnsAsFlown() {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 120, 2_500);
+    launch(sortie("%s [2500 ft AMSL, 120 kt] to %s".formatted(place(0, 0), place(0, 40)), 0));
+    scene.playUntil(30);
+    scene.north.submits(new NoticeRequest.ChangeState(hawk, NoticeStatus.NONCONFORMING));
+
+    var _ = declareAsFlown();
+    scene.playUntil(60);
+
+    assertThat(scene.south.api().notices().notice(hawk).orElseThrow().state())
+        .isEqualTo(NoticeStatus.ACTIVATED);
+    assertThat(isFree(0, 4, 2_500, 120)).isFalse();
+  }
+
   @Test
   void plainRouteAtAnotherLevelGetsThatLevelAndItsConflict() {
     var _ = scene.aircraft("HAWK1", 0, -20).flies(0, 300, 15_000).at(10).heightTo(17_000);

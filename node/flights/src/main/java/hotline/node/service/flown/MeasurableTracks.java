@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 final class MeasurableTracks {
   /** The states in which an aircraft is airborne at a trusted position. */
-  static final Set<PlanAdherence> COMPARED =
+  private static final Set<PlanAdherence> COMPARED =
       EnumSet.of(
           PlanAdherence.NOT_ACTIVE,
           PlanAdherence.INSIDE,
@@ -79,7 +79,7 @@ final class MeasurableTracks {
       ConformanceStatus flight, List<FormationStatus.Member> members, Set<String> assigned) {
     Track leader = flight.track();
     // The state of a formation is that of its worst aircraft, which need not be the leader.
-    if (leader != null && (members.isEmpty() ? givesDelay(flight, leader) : isFlying(leader))) {
+    if (leader != null && (members.isEmpty() ? showsInFlight(flight) : isFlying(leader))) {
       add(flight, leader);
     }
     // If the leader is flying another flight, its members are taken to be with it.
@@ -99,10 +99,15 @@ final class MeasurableTracks {
     flying.add(new Flying(flight.notice().entity(), track, strip == null ? -1 : strip.number()));
   }
 
-  /** A delay needs no height, but an aircraft without a comparable one must be too fast to taxi. */
-  private static boolean givesDelay(ConformanceStatus flight, Track track) {
-    return COMPARED.contains(flight.state())
-        || (flight.state() == PlanAdherence.NO_HEIGHT && isTooFastToTaxi(track));
+  /**
+   * Returns whether a flight's track shows it in the air at a trusted position. If its height
+   * cannot be compared with the plan, as is usual at a low altitude, it must be too fast to taxi.
+   */
+  static boolean showsInFlight(ConformanceStatus flight) {
+    Track track = flight.track();
+    return track != null
+        && (COMPARED.contains(flight.state())
+            || (flight.state() == PlanAdherence.NO_HEIGHT && isTooFastToTaxi(track)));
   }
 
   private boolean isFlying(Track track) {

@@ -401,7 +401,7 @@ public final class MeasuredDelays {
             .filter(each -> each.track() != null && each.notice().entity().equals(flight))
             .toList();
     return statuses.size() == 1
-            && MeasurableTracks.COMPARED.contains(statuses.getFirst().state())
+            && MeasurableTracks.showsInFlight(statuses.getFirst())
             && store.aircraftIdentifiers().membersOf(flight).isEmpty()
         ? sightingOf(Objects.requireNonNull(statuses.getFirst().track()))
         : Optional.empty();
