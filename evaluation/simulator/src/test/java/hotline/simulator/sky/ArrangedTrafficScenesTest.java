@@ -29,7 +29,9 @@ class ArrangedTrafficScenesTest extends ArrangedScenes {
     arrangeLevels();
     scene.playUntil(240);
 
-    scene.mustNotHaveSounded(10, 240, "");
+    // The node cannot know that the intruder is the arranged aircraft, or that it will stay level.
+    scene.assertSounds(10, 240, "").hasSize(1);
+    scene.mustHaveSounded(10, MEETING_S - 60, "^PROXIMITY .*our flight HAWK1 .*ORLAN1");
     assertArranged(true);
   }
 

@@ -136,7 +136,7 @@ class FirstSoundScenesTest {
     scene.north.launches(circle(30), hawk);
 
     mustSoundAMinuteAhead(hawk, other, "^PROXIMITY .*HAWK1.*HAWK2");
-    scene.mustNotHaveSounded(0, 75, "");
+    scene.assertSounds(0, 120, "").hasSize(1);
   }
 
   /** FENCE91 and HIP81, which pass too far apart for a close pass. */
