@@ -75,6 +75,10 @@ final class ChangeCheck {
     return node.traffic().arranged().brokenBy(flight.ref().entity(), option.airspace());
   }
 
+  private List<EntityId> flightsUnarrangedBy(Option option) {
+    return arrangementsEndedBy(option).stream().map(Binding::otherFlight).toList();
+  }
+
   List<Sentence> describeEndings(Option option) {
     return arrangementsEndedBy(option).stream()
         .map(node.traffic().arranged()::describeEnd)
@@ -116,8 +120,7 @@ final class ChangeCheck {
     FlownFlight declared = declaredOn(option);
     KnownTraffic traffic = node.traffic().around(declared, terms);
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
-    List<EntityId> unarranged =
-        arrangementsEndedBy(option).stream().map(Binding::otherFlight).toList();
+    List<EntityId> unarranged = flightsUnarrangedBy(option);
     // A late aircraft does not really meet what it meets at its declared time.
     List<Contact> before =
         traffic
@@ -185,8 +188,12 @@ final class ChangeCheck {
     return node.traffic().name("plan.caution.remains", result.remaining().stream());
   }
 
-  /** Returns the flights that an option meets, if an answer has named them as it would now. */
-  List<NoticeRef> flightsNamedBy(TakeOffAnswer shown, Option option) {
+  /**
+   * Returns the flights whose conflicts an officer accepts by choosing an option. The answer must
+   * have named each as it would now. A flight whose arrangement the option ends is not among them,
+   * because the pilot then has to be told.
+   */
+  List<NoticeRef> flightsAcceptedWith(TakeOffAnswer shown, Option option) {
     Result result = check(option);
     Set<KnownTraffic.Source> named = new HashSet<>();
     if (shown.cautions().contains(describeRemaining(result))) {
@@ -205,7 +212,11 @@ final class ChangeCheck {
             named.remove(source);
           }
         });
-    return named.stream().flatMap(each -> Stream.ofNullable(each.notice())).toList();
+    List<EntityId> unarranged = flightsUnarrangedBy(option);
+    return named.stream()
+        .flatMap(each -> Stream.ofNullable(each.notice()))
+        .filter(each -> !unarranged.contains(each.entity()))
+        .toList();
   }
 
   /** Returns the caution that a change may make the flight miss an intended meeting, if any. */

@@ -258,7 +258,7 @@ public final class ChangeService {
                     .containsAll(node.dangers().cautionsFor(check.declaredOn(option), terms))))) {
       return Optional.empty();
     }
-    List<NoticeRef> named = option.amends() ? check.flightsNamedBy(shown, option) : List.of();
+    List<NoticeRef> named = option.amends() ? check.flightsAcceptedWith(shown, option) : List.of();
     return Optional.of(() ->
         accepting(
             flight, named, () -> apply(flight, option, check.arrangementsEndedBy(option), terms)));
