@@ -50,7 +50,7 @@ class TerminalTrafficTest {
       DateTimeFormatter.ofPattern("yyyy/MM/dd,HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
   private static final int LEAD_S = 60;
 
-  /** The rate that {@code docs/reference/accuracy.md} gives for the whole recording. */
+  /** The limit that {@code docs/reference/accuracy.md} gives for the whole recording. */
   private static final double SOUNDS_PER_HOUR_MAX = 12.7;
 
   /**
