@@ -119,10 +119,7 @@ final class ConflictMemory {
         boolean isPutOff = isPutOff(pair.acknowledged, conflict);
         pair.told.removeIf(each -> !ConflictNews.lasts(each, isPutOff) && !news.contains(each));
         if (conflict.justAccepted() && isExact(conflict) && item.sounds()) {
-          var by = new Acknowledgement(null, now);
-          pair.acknowledged =
-              new Acknowledged(new Entry(item.occurrenceId(), item.severity(), true, by), conflict);
-          news.stream().filter(ConflictNews::followsFromOwnChange).forEach(pair.told::add);
+          accept(pair, item, now);
         }
         Acknowledged known = pair.acknowledged;
         if (known == null) {
@@ -141,6 +138,20 @@ final class ConflictMemory {
     }
     byPair = next;
     return lapsed;
+  }
+
+  /** Acknowledges what an accepted change has made of a conflict, but no later answer to it. */
+  private static void accept(Pair pair, TodoItem item, Instant now) {
+    Conflict conflict = item.subjectAs(Conflict.class);
+    if (pair.acknowledged != null && isWorse(pair.acknowledged, conflict)) {
+      pair.told.clear();
+    }
+    var by = new Acknowledgement(null, now);
+    pair.acknowledged =
+        new Acknowledged(new Entry(item.occurrenceId(), item.severity(), true, by), conflict);
+    ConflictNews.in(item.key()).stream()
+        .filter(ConflictNews::followsFromOwnChange)
+        .forEach(pair.told::add);
   }
 
   /** Returns the acknowledgement that covers an item although its key has changed, or null. */

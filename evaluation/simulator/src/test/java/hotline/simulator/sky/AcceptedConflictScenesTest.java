@@ -12,6 +12,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.request.TakeOffChoice;
 import hotline.api.view.AnswerWord;
 import hotline.testkit.GateTest;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -88,15 +89,36 @@ class AcceptedConflictScenesTest extends ArrangedScenes {
   @Test
   void acceptedConflictSoundsWhenNeitherPartyCanMove() {
     acceptTheConflict();
-    String request = requireNonNull(conflict(scene.north).messageId());
-    scene.north.submits(new MessageRequest.Answer(request, AnswerWord.UNABLE, ""));
+
+    mustSoundOnlyForSouthsRefusal();
+  }
+
+  @Test
+  void acceptedWorseningSoundsWhenNeitherPartyCanMoveAgain() {
+    SceneArea wide = SceneArea.circle(14).around(13, 0).between(16_000, 18_000);
+    orlan = declare(scene.south, block("ORLAN1", wide.from(600).until(1_200)));
+    play(4);
+    answerUnable(scene.south, conflict(scene.south).messageId());
+    answerUnable(scene.north, conflict(scene.north).counterMessageId());
     scene.playUntil(200);
+    accept(checkChange());
 
-    String counter = requireNonNull(conflict(scene.south).counterMessageId());
-    scene.south.submits(new MessageRequest.Answer(counter, AnswerWord.UNABLE, ""));
-    scene.playUntil(205);
+    mustSoundOnlyForSouthsRefusal();
+  }
 
-    scene.mustNotHaveSounded(0, 200, CONFLICT);
-    scene.mustHaveSounded(201, 205, CONFLICT);
+  private void mustSoundOnlyForSouthsRefusal() {
+    scene.playUntil(210);
+    answerUnable(scene.north, conflict(scene.north).messageId());
+    scene.playUntil(215);
+    answerUnable(scene.south, conflict(scene.south).counterMessageId());
+    scene.playUntil(220);
+
+    scene.mustNotHaveSounded(201, 215, CONFLICT);
+    scene.mustHaveSounded(216, 220, CONFLICT);
+  }
+
+  private void answerUnable(SceneOfficer officer, @Nullable String request) {
+    officer.submits(new MessageRequest.Answer(requireNonNull(request), AnswerWord.UNABLE, ""));
+    play(3);
   }
 }
