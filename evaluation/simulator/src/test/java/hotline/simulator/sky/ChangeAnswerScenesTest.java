@@ -1,0 +1,281 @@
+package hotline.simulator.sky;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hotline.api.query.ItemKind;
+import hotline.api.query.TakeOffApi.TakeOffAnswer;
+import hotline.api.query.TakeOffApi.TakeOffResult;
+import hotline.api.request.ArrangementRequest;
+import hotline.api.request.FlightChange;
+import hotline.api.request.NoticeRequest;
+import hotline.api.request.NoticeRequest.ChangeInFlight;
+import hotline.api.request.RecordRequest;
+import hotline.api.request.TakeOffChoice;
+import hotline.api.view.ArrangementViews.ArrangementForm;
+import hotline.api.view.NoticeStatus;
+import hotline.testkit.GateTest;
+import hotline.testkit.LongTest;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that accepting the answer to a change in flight silences no more than it has shown. */
+@LongTest
+class ChangeAnswerScenesTest extends ArrangedScenes {
+  private static final String CONFLICT = "^CONFLICT ";
+
+  /** A block at the level of HAWK1's orbit. */
+  private static final SceneArea LEVEL =
+      SceneArea.circle(3).between(14_000, 16_000).from(600).until(800);
+
+  /** A block that HAWK1 meets only after {@link #climb}. */
+  private static final SceneArea ABOVE = LEVEL.between(19_000, 21_000);
+
+  /** A block between the orbit and the landing. */
+  private static final SceneArea ON_THE_WAY =
+      SceneArea.circle(4).around(0, -30).between(0, 16_000).until(800);
+
+  private NoticeRequest.Declare sortie(String legs) {
+    var route =
+        new NoticeRequest.Route(List.of(legs), null, null, null, at(0).toString(), null, null);
+    return NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build();
+  }
+
+  private NoticeRequest.Declare orbit(String level) {
+    return sortie(
+        "%s [%s, 300 kt, rate 3000 ft/min, stay 30 min, 8 NM] to %s [land 500 ft]"
+            .formatted(place(0, 0), level, place(0, -60)));
+  }
+
+  /** Lets HAWK1 orbit the origin at FL150, and then lets South declare a block. */
+  private SceneAircraft orbitBeside(SceneArea souths) {
+    SceneAircraft aircraft = scene.aircraft("HAWK1", -1.5, 0).flies(0, 300, 15_000).turns(3);
+    hawk = declare(scene.north, orbit("FL150"));
+    activate(scene.north, hawk);
+    orlan = declare(scene.south, block("ORLAN1", souths));
+    scene.playUntil(10);
+    return aircraft;
+  }
+
+  private ChangeInFlight level(String level) {
+    return new ChangeInFlight(hawk, FlightChange.LEVEL, level, true, null, null);
+  }
+
+  private ChangeInFlight climb() {
+    return level("FL200");
+  }
+
+  private ChangeInFlight stayLonger() {
+    return new ChangeInFlight(hawk, FlightChange.STAY, null, null, 5L, null);
+  }
+
+  private TakeOffAnswer check(ChangeInFlight change) {
+    scene.north.submits(change);
+    return answer();
+  }
+
+  private void accept(TakeOffAnswer answer) {
+    var _ =
+        scene
+            .sky()
+            .submit("north", new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, answer.id()));
+  }
+
+  /** Accepts a climb into South's block, and plays until 20 s. */
+  private void climbInto(SceneArea souths) {
+    var _ = orbitBeside(souths).at(30).heightTo(20_000);
+    accept(check(climb()));
+    scene.playUntil(20);
+  }
+
+  private NoticeRequest amendment(SceneArea souths) {
+    return block("ORLAN1", souths).toBuilder().entity(orlan).build();
+  }
+
+  private void mustSound(int fromS, int toS, String pattern) {
+    scene.playUntil(toS);
+    scene.mustHaveSounded(fromS, toS, pattern);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"LEVEL", "LEAVE", "RETURN", "DIVERT"})
+  void namedConflictOfEachChangeSoundsOnlyInTheOtherRoom(FlightChange kind) {
+    var _ = orbitBeside(kind == FlightChange.LEVEL ? ABOVE : ON_THE_WAY.from(300));
+    String diversion = kind == FlightChange.DIVERT ? place(3, -70) : null;
+    accept(
+        check(
+            kind == FlightChange.LEVEL
+                ? climb()
+                : new ChangeInFlight(hawk, kind, null, null, null, diversion)));
+    scene.playUntil(50);
+
+    scene.mustList(CONFLICT);
+    scene.mustNotHaveSounded(0, 50, CONFLICT);
+    assertThat(soundingAtSouth()).contains(ItemKind.CONFLICT);
+  }
+
+  @Test
+  void aircraftThatClimbsIntoAnAcceptedConflictSounds() {
+    var _ = scene.aircraft("ORLAN1", 1, 0).flies(180, 120, 20_000).turns(3);
+    climbInto(ABOVE.from(0));
+    mustSound(21, 35, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS)");
+  }
+
+  @Test
+  void distantAcceptedConflictSoundsWhenItBecomesUrgent() {
+    climbInto(ABOVE.from(1_020).until(1_200));
+    mustSound(95, 102, CONFLICT);
+  }
+
+  @Test
+  void conflictsThatTheAnswerOnlyCountedSound() {
+    var _ = orbitBeside(ABOVE);
+    for (int i = 2; i <= 7; i++) {
+      var _ = declare(scene.south, block("ORLAN" + i, ABOVE.from(600 + i)));
+    }
+    accept(check(climb()));
+    mustSound(10, 40, CONFLICT);
+  }
+
+  @Test
+  void amendmentAfterAnAnswerThatWasNotAcceptedSounds() {
+    var _ = orbitBeside(ABOVE);
+    var _ = check(climb());
+    scene.north.submits(orbit("FL200").toBuilder().entity(hawk).build());
+    mustSound(14, 20, CONFLICT);
+  }
+
+  @Test
+  void ourAmendmentThatWorsensAnAcceptedConflictSounds() {
+    climbInto(ABOVE.between(19_000, 25_000));
+    scene.north.submits(orbit("FL240").toBuilder().entity(hawk).build());
+    mustSound(21, 26, CONFLICT);
+  }
+
+  @Test
+  void proposalForAnAcceptedConflictSounds() {
+    climbInto(ABOVE);
+    String conflict = conflict(scene.south).reference();
+    scene.south.submits(
+        new ArrangementRequest.Propose(
+            conflict, ArrangementForm.WORDS, null, null, null, null, "North stays east."));
+    mustSound(21, 25, CONFLICT);
+  }
+
+  @Test
+  void acceptedConflictThatSouthEndsAndRestoresSounds() {
+    climbInto(ABOVE);
+    scene.south.submits(amendment(ABOVE.around(60, 60)));
+    scene.playUntil(25);
+    scene.south.submits(amendment(ABOVE));
+    mustSound(26, 32, CONFLICT);
+  }
+
+  @Test
+  void deviationOfTheFlightInAnAcceptedConflictSounds() {
+    climbInto(ABOVE.from(0));
+    activate(scene.south, orlan);
+    scene.south.submits(new NoticeRequest.ChangeState(orlan, NoticeStatus.NONCONFORMING));
+    mustSound(21, 25, "^OFF_PLAN_FLIGHT");
+  }
+
+  @Test
+  void acceptedConflictThatWaitsForTheHostSoundsWhenItIsFound() {
+    var _ = orbitBeside(ABOVE);
+    TakeOffAnswer answer = check(climb());
+    scene.north.submits(new RecordRequest.Sequencer(false));
+    accept(answer);
+    scene.playUntil(50);
+    scene.north.submits(new RecordRequest.Sequencer(true));
+    mustSound(50, 75, CONFLICT);
+  }
+
+  @Test
+  void blockThatSouthBringsForwardAfterTheAnswerSounds() {
+    var _ = orbitBeside(ABOVE);
+    TakeOffAnswer answer = check(climb());
+    scene.south.submits(amendment(ABOVE.from(0)));
+    accept(answer);
+    mustSound(14, 22, CONFLICT);
+  }
+
+  /** South's second worsening waits for its ration, and the answer is older than it. */
+  @GateTest
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rationedWorseningAfterTheAnswerSounds(boolean isAccepted) {
+    var _ = orbitBeside(LEVEL);
+    scene.south.submits(amendment(LEVEL.from(420)));
+    mustSound(11, 14, CONFLICT);
+    TakeOffAnswer answer = check(stayLonger());
+    scene.south.submits(amendment(LEVEL.from(150)));
+    play(3);
+    if (isAccepted) {
+      accept(answer);
+    }
+    mustSound(19, 80, CONFLICT);
+  }
+
+  /** The conflict is 25 minutes away when the answer is given, and has never sounded. */
+  @GateTest
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void distantConflictThatSouthBringsForwardJustBeforeThePressSounds(boolean isAccepted) {
+    var _ = orbitBeside(LEVEL.from(1_500).until(1_700));
+    TakeOffAnswer answer = check(stayLonger());
+    scene.mustNotHaveSounded(0, 14, CONFLICT);
+    var _ = scene.sky().submit("south", amendment(LEVEL.from(180)));
+    scene.sky().pause(Duration.ofMillis(900));
+    if (isAccepted) {
+      accept(answer);
+    }
+    mustSound(14, 35, CONFLICT);
+  }
+
+  /** ORLAN1 follows 9 NM behind HAWK1 at its level, until HAWK1 is sent back the way it came. */
+  @GateTest
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void conflictOfBuffersThatBecomesRealIsShownAsNewOrSounds(boolean isChange) {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
+    String route = "%s [FL150, 300 kt] to %s";
+    declareBoth(
+        sortie(route.formatted(place(0, 0), place(0, 60))),
+        sortie(route.formatted(place(0, -9), place(0, 51))).toBuilder().label("ORLAN1").build());
+    activate(scene.north, hawk);
+    activate(scene.south, orlan);
+    scene.playUntil(10);
+    assertThat(conflict(scene.north).quiet()).as("only the buffers overlap").isTrue();
+
+    String field = place(0, -60);
+    boolean isShownAsNew = false;
+    if (isChange) {
+      TakeOffAnswer answer =
+          check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, field));
+      isShownAsNew = answer.result() == TakeOffResult.NO_MOVE;
+      accept(answer);
+    } else {
+      scene.north.submits(
+          sortie(route.formatted(place(0, 0), field)).toBuilder().entity(hawk).build());
+    }
+    scene.playUntil(35);
+
+    assertThat(conflict(scene.north).quiet()).isFalse();
+    scene.assertSounds(10, 35, CONFLICT).hasSize(isShownAsNew ? 0 : 1);
+  }
+
+  /** The start of the conflict moves by a few seconds between the answer and the press. */
+  @GateTest
+  @Test
+  void namedConflictIsSilentAlthoughItsStartHasPassedAWholeMinute() {
+    var _ = orbitBeside(ON_THE_WAY);
+    accept(check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, place(3, -70))));
+    scene.playUntil(35);
+
+    scene.mustList(CONFLICT);
+    scene.mustNotHaveSounded(0, 35, CONFLICT);
+  }
+}
