@@ -56,6 +56,11 @@ public record RegionContact(Finding finding, TimeInterval times, Regions regions
         .reduce(1.0, Math::min);
   }
 
+  /** Returns whether both aircraft fly on paths that keep the minima, so that only buffers meet. */
+  public boolean pathsKeepMinima() {
+    return regions.own.path() != null && regions.other.path() != null && separationShare() >= 1;
+  }
+
   /**
    * Returns the height that the regions share. It grows as two aircraft come closer in level. The
    * difference between two height references is ignored, so the result can be negative.

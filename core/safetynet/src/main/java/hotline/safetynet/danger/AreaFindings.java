@@ -8,7 +8,6 @@ import hotline.traffic.track.LostContact;
 import hotline.traffic.watch.SeparationReach;
 import hotline.traffic.watch.Situation;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -74,6 +73,8 @@ public final class AreaFindings implements Check {
   private static final int COARSE = 0;
   private static final int EXACT = 1;
   private static final int UNPROTECTED = 2;
+
+  /** The degree for being within reach of a flight's first element. The others follow it. */
   private static final int WITHIN_REACH = 3;
 
   private final CheckedTraffic traffic;
@@ -311,9 +312,38 @@ public final class AreaFindings implements Check {
         if (row == AirspaceSounds.OURS_UNSEEN && intrusion.inside()) {
           add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration);
         }
-      } else if (isAlerted() || areas.airborneIn(area).stream().anyMatch(this::isUnwarned)) {
-        add(new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH), ration);
+      } else {
+        for (var element : elementsByIndex().entrySet()) {
+          boolean isAlerted = element.getValue().stream().anyMatch(this::hasSoundedWith);
+          if (isAlerted || element.getValue().stream().anyMatch(this::isUnwarned)) {
+            var aspect = new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH + element.getKey());
+            add(aspect, ration, isAlerted);
+          }
+        }
       }
+    }
+
+    /**
+     * Groups the flight's airborne aircraft by the index of the first one that is within their
+     * minima. A close formation thus has one sound, and a distant wingman has another.
+     */
+    private Map<Integer, List<String>> elementsByIndex() {
+      List<String> airborne = areas.airborneIn(area).stream().sorted().toList();
+      Map<Integer, List<String>> elements = new TreeMap<>();
+      for (String ours : airborne) {
+        int index = 0;
+        while (!airborne.get(index).equals(ours)
+            && !SeparationReach.mayLoseSeparation(traffic.scene, airborne.get(index), ours, 0)) {
+          index++;
+        }
+        elements.computeIfAbsent(index, _ -> new ArrayList<>()).add(ours);
+      }
+      return elements;
+    }
+
+    /** Returns whether an alert with one of our aircraft has sounded, for the same encounter. */
+    private boolean hasSoundedWith(String ours) {
+      return alertedWith.getOrDefault(id, Set.of()).contains(ours);
     }
 
     /** Returns whether the intruder may be far from where it is shown, so that no alert is sure. */
@@ -334,19 +364,18 @@ public final class AreaFindings implements Check {
       return Set.copyOf(List.of(id, other));
     }
 
-    /** Returns whether an alert with the area's aircraft has sounded, for the same encounter. */
-    private boolean isAlerted() {
-      return !Collections.disjoint(occupants, alertedWith.getOrDefault(id, Set.of()));
+    private void add(Aspect aspect, Ration shared) {
+      add(aspect, shared, occupants.stream().anyMatch(this::hasSoundedWith));
     }
 
-    /** Adds an aspect that sounds, unless the officer already knows of it. */
-    private void add(Aspect aspect, Ration shared) {
+    /** Adds an aspect that sounds, unless the officer already knows of it, as from an alert. */
+    private void add(Aspect aspect, Ration shared, boolean isAlerted) {
       boolean isKnown =
           sounds
               && row != AirspaceSounds.EVERY_STEP
               && !memory.tell(area, aspect, traffic.nowUs)
               && !areas.isRenewed(area, intrusion);
-      if (isKnown || isAlerted()) {
+      if (isKnown || isAlerted) {
         found.with(aspect, Treatment.Quiet.COVERED);
       } else {
         found.withIf(sounds, aspect, shared);

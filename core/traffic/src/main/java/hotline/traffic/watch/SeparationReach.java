@@ -5,15 +5,15 @@ import hotline.traffic.separation.RelativeMotion;
 
 /** Finds the pairs that could lose separation, whether or not that is predicted. */
 public final class SeparationReach {
-  /** The vertical rate of a climb or descent that has not yet begun, which is 3,000 ft/min. */
-  private static final double UNANNOUNCED_RATE_FPS = 3_000 / 60.0;
+  /** The vertical closure that may begin at any moment, which is 6,000 ft/min. */
+  private static final double UNANNOUNCED_RATE_FPS = 6_000 / 60.0;
 
   private SeparationReach() {}
 
   /**
    * Returns whether two watched aircraft could lose separation within the given time. Both may turn
-   * towards each other at once. Their heights may go on converging, and one of them may also begin
-   * to climb or descend. Unlike an alert, this ignores how likely that is.
+   * towards each other at once. Their heights may go on converging, and either may also begin to
+   * climb or descend. Unlike an alert, this ignores how likely that is.
    */
   public static boolean mayLoseSeparation(Scene scene, String first, String second, int seconds) {
     AircraftSnapshot one = scene.findAircraft(first);

@@ -13,7 +13,6 @@ import hotline.api.request.TakeOffChoice;
 import hotline.api.view.AnswerWord;
 import hotline.testkit.GateTest;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a change in flight sounds in its own room only for what its answer has not shown. */
@@ -21,20 +20,22 @@ import org.junit.jupiter.api.Test;
 class AcceptedConflictScenesTest extends ArrangedScenes {
   private static final String CONFLICT = "^CONFLICT ";
 
+  private static final SceneArea NORTHS_BLOCK = SceneArea.circle(3).between(16_000, 18_000);
+
   /** A block that HAWK1's orbit meets once it has been declared as flown. */
   private static final SceneArea SOUTHS_BLOCK =
       SceneArea.circle(2).around(13, -5).between(16_000, 18_000).from(600).until(1_200);
 
   /** HAWK1 leaves its block to the east, and orbits there. */
-  @BeforeEach
-  void leaveTheBlock() {
+  private void leave(SceneArea norths) {
     var _ = scene.aircraft("HAWK1", 0, 0).flies(90, 300, 17_000).at(150).turns(3);
-    hawk = declare(scene.north, block("HAWK1", SceneArea.circle(3).between(16_000, 18_000)));
+    hawk = declare(scene.north, block("HAWK1", norths));
     activate(scene.north, hawk);
     scene.playUntil(180);
   }
 
-  private void declareSouth() {
+  private void leaveTowardsSouthsBlock() {
+    leave(NORTHS_BLOCK);
     orlan = declare(scene.south, block("ORLAN1", SOUTHS_BLOCK));
   }
 
@@ -48,7 +49,7 @@ class AcceptedConflictScenesTest extends ArrangedScenes {
   }
 
   private void acceptTheConflict() {
-    declareSouth();
+    leaveTowardsSouthsBlock();
     TakeOffAnswer answer = checkChange();
     assertThat(answer.result()).isEqualTo(TakeOffResult.NO_MOVE);
     accept(answer);
@@ -67,7 +68,7 @@ class AcceptedConflictScenesTest extends ArrangedScenes {
 
   @Test
   void conflictThatTheAnswerDidNotNameSounds() {
-    declareSouth();
+    leaveTowardsSouthsBlock();
     TakeOffAnswer answer = checkChange();
     var _ = declare(scene.south, block("ORLAN2", SOUTHS_BLOCK.around(13, 2)));
     accept(answer);
@@ -93,10 +94,12 @@ class AcceptedConflictScenesTest extends ArrangedScenes {
     mustSoundOnlyForSouthsRefusal();
   }
 
+  /** The change lengthens a block that is about to end, so the answer names a new obstacle. */
   @Test
   void acceptedWorseningSoundsWhenNeitherPartyCanMoveAgain() {
+    leave(NORTHS_BLOCK.until(240));
     SceneArea wide = SceneArea.circle(14).around(13, 0).between(16_000, 18_000);
-    orlan = declare(scene.south, block("ORLAN1", wide.from(600).until(1_200)));
+    orlan = declare(scene.south, block("ORLAN1", wide.from(200).until(1_200)));
     play(4);
     answerUnable(scene.south, conflict(scene.south).messageId());
     answerUnable(scene.north, conflict(scene.north).counterMessageId());

@@ -121,7 +121,7 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
   void aircraftThatClimbsIntoAnAcceptedConflictSounds() {
     var _ = scene.aircraft("ORLAN1", 1, 0).flies(180, 120, 20_000).turns(3);
     climbInto(ABOVE.from(0));
-    mustSound(21, 35, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS)");
+    mustSound(10, 35, "^(PROXIMITY|PREDICTED_SEPARATION_LOSS)");
   }
 
   @Test

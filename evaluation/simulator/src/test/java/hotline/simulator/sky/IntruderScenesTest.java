@@ -323,7 +323,7 @@ class IntruderScenesTest extends FollowedFlightScenes {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 15000", "12, 10000"})
+  @CsvSource({"3, 18000", "12, 10000"})
   void intruderThatNoManoeuvreBringsTooCloseWithinAMinuteIsSilent(int eastNm, int feet) {
     SceneAircraft hawk = patrolling();
     var _ = scene.aircraft("OTHER", eastNm, 0).flies(0, 120, feet);

@@ -187,6 +187,7 @@ public final class InFlightAmendments {
         flown
             .delays()
             .sightingOf(flight.entity())
+            .filter(each -> each.pressureFeet() != null)
             .orElseThrow(() -> new BadInput("as-flown.no-track"));
     FlownRoute route = latest.flown();
     Itinerary.Progress progress = progressOf(flight, latest);

@@ -7,6 +7,7 @@ import hotline.flight.Departure;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlightDelay;
 import hotline.flight.FlownFlight;
+import hotline.flight.KnownTraffic;
 import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -59,12 +60,15 @@ public final class TakeOffList implements TakeOffApi {
    *
    * @param request the change in flight that was checked, or null for a take-off
    * @param changed the flight as it would be if that change were made at the time of the check
+   * @param obstacleStartsUs the obstacles of that change which the answer names, each with the time
+   *     from which it is in the way
    */
   public record Shown(
       TakeOffAnswer answer,
       TakeOffStage stage,
       NoticeRequest.@Nullable ChangeInFlight request,
-      @Nullable FlownFlight changed) {}
+      @Nullable FlownFlight changed,
+      Map<KnownTraffic.Source, Long> obstacleStartsUs) {}
 
   private final SigningContext context;
   private final ChangeCounter changes;
@@ -89,7 +93,7 @@ public final class TakeOffList implements TakeOffApi {
 
   /** Shows an answer on every screen, in place of any earlier one for the flight. */
   public void show(NoticeRef flight, TakeOffAnswer answer) {
-    show(flight, new Shown(answer, TakeOffStage.CHECKED, null, null));
+    show(flight, new Shown(answer, TakeOffStage.CHECKED, null, null, Map.of()));
   }
 
   private void show(NoticeRef flight, Shown shown) {
@@ -102,7 +106,7 @@ public final class TakeOffList implements TakeOffApi {
    * Works like {@link #show} for an answer that stops an accepted take-off, and so has to sound.
    */
   public void showUnexpected(NoticeRef flight, TakeOffAnswer answer) {
-    show(flight, new Shown(answer, TakeOffStage.NOT_ACTIVATED, null, null));
+    show(flight, new Shown(answer, TakeOffStage.NOT_ACTIVATED, null, null, Map.of()));
   }
 
   /** Works like {@link #show} for the answer about a change in flight. */
@@ -110,8 +114,10 @@ public final class TakeOffList implements TakeOffApi {
       NoticeRef flight,
       TakeOffAnswer answer,
       NoticeRequest.ChangeInFlight request,
-      FlownFlight changed) {
-    show(flight, new Shown(answer, TakeOffStage.CHANGE_CHECKED, request, changed));
+      FlownFlight changed,
+      Map<KnownTraffic.Source, Long> obstacleStartsUs) {
+    show(
+        flight, new Shown(answer, TakeOffStage.CHANGE_CHECKED, request, changed, obstacleStartsUs));
   }
 
   /**

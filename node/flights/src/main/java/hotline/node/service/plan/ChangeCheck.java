@@ -2,13 +2,13 @@ package hotline.node.service.plan;
 
 import hotline.airspace.TimeInterval;
 import hotline.api.RefusedException;
-import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.flight.FlightAirspace;
 import hotline.flight.FlownFlight;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Contact;
 import hotline.flight.KnownTraffic.Finding;
 import hotline.flight.KnownTraffic.Kind;
+import hotline.flight.RegionContact;
 import hotline.flight.Timing;
 import hotline.flight.Unexamined;
 import hotline.line.base.EntityId;
@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks the options of one change in flight. Only what the flight does not meet already, at about
- * the same time, is an obstacle, and so is a flight whose arrangement the change ends. This class
- * is not thread-safe.
+ * the same time, is an obstacle. So is a flight whose arrangement the change ends, and one whose
+ * path keeps the minima only without the change. This class is not thread-safe.
  */
 final class ChangeCheck {
   /** How much earlier or later than before a conflict may be, and still be the same one. */
@@ -122,16 +122,20 @@ final class ChangeCheck {
     FlownFlight present = flight.flown().with(FlightAirspace.exact(flight.airspace().flown()));
     List<EntityId> unarranged = flightsUnarrangedBy(option);
     // A late aircraft does not really meet what it meets at its declared time.
+    KnownTraffic.Comparison unchanged =
+        traffic.compare(
+            present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()));
+    KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
+    Set<KnownTraffic.Source> newlyTooClose = sourcesTooClose(after);
+    newlyTooClose.removeAll(sourcesTooClose(unchanged));
     List<Contact> before =
-        traffic
-            .compare(
-                present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()))
+        unchanged
             .contactsAfter(0)
+            .filter(it -> !newlyTooClose.contains(it.finding().source()))
             .filter(it ->
                 it.finding().source().notice() == null
                     || !unarranged.contains(it.finding().source().flight().entity()))
             .toList();
-    KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
     Map<Boolean, List<Contact>> byNovelty =
         after.contactsAfter(0).collect(Collectors.partitioningBy(each -> isNew(each, before)));
     Unexamined unexamined = after.unexaminedAfter(0);
@@ -153,6 +157,17 @@ final class ChangeCheck {
         blocksConflict);
   }
 
+  /** Returns what a flight meets with more than the buffers around two paths. */
+  private static Set<KnownTraffic.Source> sourcesTooClose(KnownTraffic.Comparison comparison) {
+    Set<KnownTraffic.Source> sources = new HashSet<>();
+    for (RegionContact each : comparison.encounters()) {
+      if (!sources.contains(each.finding().source()) && !each.pathsKeepMinima()) {
+        sources.add(each.finding().source());
+      }
+    }
+    return sources;
+  }
+
   private boolean isNew(Contact contact, List<Contact> before) {
     long coveredUs = Math.max(contact.times().startUs(), flight.readAtUs());
     for (TimeInterval each :
@@ -166,15 +181,27 @@ final class ChangeCheck {
     return coveredUs < contact.times().endUs();
   }
 
-  /** Names each obstacle, with the time from which it is in the way. */
-  List<Sentence> describe(List<Contact> obstacles) {
-    Map<KnownTraffic.Source, Long> firstUs = new LinkedHashMap<>();
+  /** Returns the time from which each obstacle is in the way, the earliest first. */
+  private Map<KnownTraffic.Source, Long> startsUsOf(List<Contact> obstacles) {
+    Map<KnownTraffic.Source, Long> startsUs = new LinkedHashMap<>();
     obstacles.stream()
         .sorted(Comparator.comparingLong(each -> each.times().startUs()))
         .forEachOrdered(each ->
-            firstUs.putIfAbsent(
+            startsUs.putIfAbsent(
                 each.finding().source(), Math.max(each.times().startUs(), flight.readAtUs())));
-    return firstUs.entrySet().stream()
+    return startsUs;
+  }
+
+  /** Returns the starts of those obstacles that an answer names, and does not merely count. */
+  Map<KnownTraffic.Source, Long> namedStartsUsOf(List<Contact> obstacles) {
+    return startsUsOf(obstacles).entrySet().stream()
+        .limit(TakeOffAnswers.OBSTACLES_NAMED_MAX)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /** Names each obstacle, with the time from which it is in the way. */
+  List<Sentence> describe(List<Contact> obstacles) {
+    return startsUsOf(obstacles).entrySet().stream()
         .map(it ->
             Sentence.of(
                 "change.why",
@@ -183,38 +210,21 @@ final class ChangeCheck {
         .toList();
   }
 
-  /** Returns the caution that names what the flight meets with or without a change, if anything. */
-  Sentence describeRemaining(Result result) {
-    return node.traffic().name("plan.caution.remains", result.remaining().stream());
-  }
-
   /**
-   * Returns the flights whose conflicts an officer accepts by choosing an option. The answer must
-   * have named each as it would now. A flight whose arrangement the option ends is not among them,
-   * because the pilot then has to be told.
+   * Returns the flights whose conflicts an officer accepts by choosing an option. These are the
+   * obstacles that the answer named, provided that they have not been amended since, and are not in
+   * the way much earlier than it said. A flight whose arrangement the option ends is not among
+   * them, because the pilot then has to be told.
+   *
+   * @param namedStartsUs the result of {@link #namedStartsUsOf} for the answer
    */
-  List<NoticeRef> flightsAcceptedWith(TakeOffAnswer shown, Option option) {
-    Result result = check(option);
-    Set<KnownTraffic.Source> named = new HashSet<>();
-    if (shown.cautions().contains(describeRemaining(result))) {
-      result.remaining().stream()
-          .map(Finding::source)
-          .distinct()
-          .limit(node.context().limits().names())
-          .forEach(named::add);
-    }
-    result.obstacles().stream()
-        .collect(Collectors.groupingBy(each -> each.finding().source()))
-        .forEach((source, contacts) -> {
-          if (shown.reasons().containsAll(describe(contacts))) {
-            named.add(source);
-          } else {
-            named.remove(source);
-          }
-        });
+  List<NoticeRef> flightsAcceptedWith(Map<KnownTraffic.Source, Long> namedStartsUs, Option option) {
     List<EntityId> unarranged = flightsUnarrangedBy(option);
-    return named.stream()
-        .flatMap(each -> Stream.ofNullable(each.notice()))
+    return startsUsOf(check(option).obstacles()).entrySet().stream()
+        .filter(each ->
+            each.getValue() + SAME_CONFLICT_US
+                >= namedStartsUs.getOrDefault(each.getKey(), Long.MAX_VALUE))
+        .flatMap(each -> Stream.ofNullable(each.getKey().notice()))
         .filter(each -> !unarranged.contains(each.entity()))
         .toList();
   }

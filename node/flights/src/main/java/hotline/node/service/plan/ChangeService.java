@@ -80,7 +80,7 @@ public final class ChangeService {
 
       @Override
       public Optional<Supplier<Reply>> confirm(
-          Notice flight, TakeOffAnswer shown, TakeOffOption chosen) {
+          Notice flight, TakeOffList.Shown shown, TakeOffOption chosen) {
         return confirmChange(flight, request, shown, chosen);
       }
 
@@ -124,7 +124,8 @@ public final class ChangeService {
     if (followsTrack && flight.state() == NoticeState.NONCONFORMING) {
       reasons.add(Sentence.of("as-flown.returns"));
     }
-    Set<Sentence> cautions = new LinkedHashSet<>(List.of(check.describeRemaining(result)));
+    Set<Sentence> cautions = new LinkedHashSet<>();
+    cautions.add(node.traffic().name("plan.caution.remains", result.remaining().stream()));
     cautions.addAll(check.describeEndings(now));
     if (followsTrack
         && (!check.arrangementsEndedBy(now).isEmpty()
@@ -171,7 +172,12 @@ public final class ChangeService {
             reasons,
             List.copyOf(cautions),
             options);
-    list.showChange(flight.versionRef(), answer, request, check.flownOn(now));
+    list.showChange(
+        flight.versionRef(),
+        answer,
+        request,
+        check.flownOn(now),
+        check.namedStartsUsOf(result.obstacles()));
     return answer;
   }
 
@@ -239,8 +245,9 @@ public final class ChangeService {
   private Optional<Supplier<Reply>> confirmChange(
       Notice flight,
       NoticeRequest.ChangeInFlight change,
-      TakeOffAnswer shown,
+      TakeOffList.Shown listed,
       TakeOffOption chosen) {
+    TakeOffAnswer shown = listed.answer();
     Terms terms = node.terms();
     long nowUs = nowUs();
     boolean waits = chosen.choice() == TakeOffChoice.WAIT;
@@ -258,7 +265,10 @@ public final class ChangeService {
                     .containsAll(node.dangers().cautionsFor(check.declaredOn(option), terms))))) {
       return Optional.empty();
     }
-    List<NoticeRef> named = option.amends() ? check.flightsAcceptedWith(shown, option) : List.of();
+    List<NoticeRef> named =
+        option.amends() && !wasShownFree
+            ? check.flightsAcceptedWith(listed.obstacleStartsUs(), option)
+            : List.of();
     return Optional.of(() ->
         accepting(
             flight, named, () -> apply(flight, option, check.arrangementsEndedBy(option), terms)));

@@ -4,6 +4,7 @@ import hotline.api.Reply;
 import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TakeOffApi.TakeOffOption;
 import hotline.line.notice.Notice;
+import hotline.node.service.follow.TakeOffList;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -16,7 +17,7 @@ interface Clearance {
    * Checks a chosen option again, and returns what stores and signs it. The result is empty if the
    * option no longer holds as it was shown.
    */
-  Optional<Supplier<Reply>> confirm(Notice flight, TakeOffAnswer shown, TakeOffOption chosen);
+  Optional<Supplier<Reply>> confirm(Notice flight, TakeOffList.Shown shown, TakeOffOption chosen);
 
   /** Returns whether the amendment may follow one of the same flight that waits for the host. */
   boolean mayQueue();

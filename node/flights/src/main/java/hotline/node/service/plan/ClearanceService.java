@@ -93,7 +93,7 @@ public final class ClearanceService {
                                 .findFirst()
                                 .orElseThrow(ClearanceService::notOffered);
                         return clearance
-                            .confirm(flight, shown.answer(), chosen)
+                            .confirm(flight, shown, chosen)
                             .map(option -> turn.submit(() -> apply(flight, option)))
                             .orElseGet(() -> checkAgain(flight, clearance));
                       })));

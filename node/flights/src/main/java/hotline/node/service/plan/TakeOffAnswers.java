@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * accept. This class is thread-safe.
  */
 final class TakeOffAnswers {
-  private static final int OBSTACLES_NAMED_MAX = 3;
+  static final int OBSTACLES_NAMED_MAX = 3;
   private static final DateTimeFormatter MINUTE_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 

@@ -131,7 +131,8 @@ public final class TakeOffService implements Closeable {
 
       @Override
       public Optional<Supplier<Reply>> confirm(
-          Notice flight, TakeOffAnswer shown, TakeOffOption chosen) {
+          Notice flight, TakeOffList.Shown listed, TakeOffOption chosen) {
+        TakeOffAnswer shown = listed.answer();
         TakeOffSurvey survey = surveyOf(flight);
         survey.enquire();
         return findOption(shown, chosen, survey, survey.newCheck())
