@@ -1,5 +1,6 @@
 package hotline.simulator.sky;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.query.ItemKind;
@@ -33,6 +34,12 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
 
   /** A block that HAWK1 meets only after {@link #climb}. */
   private static final SceneArea ABOVE = LEVEL.between(19_000, 21_000);
+
+  /** A block far above the orbit, which is known only to a node that asks about it. */
+  private static final SceneArea HIGH = LEVEL.between(27_000, 31_000).from(120);
+
+  /** A block that HAWK1 meets only after {@link #stayMuchLonger}. */
+  private static final SceneArea MUCH_LATER = LEVEL.from(2_700).until(2_900);
 
   /** A block between the orbit and the landing. */
   private static final SceneArea ON_THE_WAY =
@@ -277,5 +284,235 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
 
     scene.mustList(CONFLICT);
     scene.mustNotHaveSounded(0, 35, CONFLICT);
+  }
+
+  /** Returns an amendment that gives ORLAN1 two blocks. */
+  private NoticeRequest amendment(SceneArea first, SceneArea second) {
+    return block("ORLAN1", first).toBuilder()
+        .volumes(List.of(first.toVolume(scene.zero()), second.toVolume(scene.zero())))
+        .entity(orlan)
+        .build();
+  }
+
+  /** Submits a request, and lets the nodes work while North's officer acknowledges nothing. */
+  private void submitUnattended(String party, NoticeRequest request) {
+    var _ = scene.sky().submit(party, request);
+    scene.sky().pause(Duration.ofSeconds(2));
+  }
+
+  private TakeOffAnswer checkUnattended(ChangeInFlight change) {
+    submitUnattended("north", change);
+    return requireNonNull(scene.north.api().departures().takeOff(hawk).orElseThrow().answer());
+  }
+
+  private ChangeInFlight stayMuchLonger() {
+    return new ChangeInFlight(hawk, FlightChange.STAY, null, null, 20L, null);
+  }
+
+  private TakeOffAnswer answerWait() {
+    var _ = orbitBeside(ABOVE.from(0).until(300));
+    TakeOffAnswer answer = check(climb());
+    assertThat(answer.result()).isEqualTo(TakeOffResult.WAIT);
+    return answer;
+  }
+
+  private boolean tryAccept(TakeOffAnswer answer, TakeOffChoice choice) {
+    return scene
+        .north
+        .api()
+        .submit(new NoticeRequest.AcceptTakeOff(hawk, choice, answer.id()))
+        .done();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NOW", "WAIT"})
+  void eitherOptionOfAWaitIsSilentInOurRoom(TakeOffChoice choice) {
+    assertThat(tryAccept(answerWait(), choice)).isTrue();
+    scene.playUntil(35);
+
+    scene.mustNotHaveSounded(0, 35, CONFLICT);
+    assertThat(soundingAtSouth().contains(ItemKind.CONFLICT))
+        .isEqualTo(choice == TakeOffChoice.NOW);
+  }
+
+  @Test
+  void blockThatSouthLengthensAfterAnAcceptedWaitSounds() {
+    assertThat(tryAccept(answerWait(), TakeOffChoice.WAIT)).isTrue();
+    play(3);
+    scene.south.submits(amendment(ABOVE.from(0)));
+    mustSound(17, 25, CONFLICT);
+  }
+
+  @Test
+  void waitIsCheckedAgainIfSouthLengthensItsBlockBeforeThePress() {
+    TakeOffAnswer answer = answerWait();
+    scene.south.submits(amendment(ABOVE.from(0)));
+    boolean _ = tryAccept(answer, TakeOffChoice.WAIT);
+
+    assertThat(answer().id()).isNotEqualTo(answer.id());
+    scene.assertListed(CONFLICT).isEmpty();
+  }
+
+  @Test
+  void acceptedConflictThatWorsensDuringARestartSounds() {
+    climbInto(ABOVE);
+    var _ = scene.sky().submit("south", amendment(ABOVE.from(0)));
+    scene.restartNorth();
+    mustSound(21, 45, CONFLICT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void acknowledgedConflictIsSilentAfterARestart(boolean isByChange) {
+    if (isByChange) {
+      climbInto(ABOVE);
+    } else {
+      var _ = orbitBeside(LEVEL);
+      scene.playUntil(20);
+    }
+    scene.restartNorth();
+    scene.playUntil(45);
+
+    scene.mustList(CONFLICT);
+    scene.mustNotHaveSounded(20, 45, CONFLICT);
+  }
+
+  @Test
+  void answerFromBeforeARestartCannotBeAccepted() {
+    var _ = orbitBeside(ABOVE);
+    TakeOffAnswer answer = check(climb());
+    scene.restartNorth();
+    play(5);
+
+    assertThat(tryAccept(answer, TakeOffChoice.NOW)).isFalse();
+  }
+
+  @Test
+  void unacknowledgedConflictWithAnotherFlightOutlastsThePress() {
+    var _ = orbitBeside(MUCH_LATER);
+    submitUnattended("south", block("ORLAN2", LEVEL));
+    accept(checkUnattended(stayMuchLonger()));
+    scene.sky().pause(Duration.ofSeconds(2));
+    mustSound(11, 14, CONFLICT);
+  }
+
+  /** The answer names only a meeting in 45 minutes, while one in 150 s sounds. */
+  @Test
+  void unacknowledgedMeetingOutlastsThePressForALaterOne() {
+    var _ = orbitBeside(MUCH_LATER);
+    submitUnattended("south", amendment(LEVEL.from(150), MUCH_LATER));
+    assertThat(scene.sky().northsList())
+        .anyMatch(each -> each.kind() == ItemKind.CONFLICT && each.sounds());
+    accept(checkUnattended(stayMuchLonger()));
+    scene.sky().pause(Duration.ofSeconds(2));
+    mustSound(11, 30, CONFLICT);
+  }
+
+  /** South's second worsening waits for its ration, and the answer names only a later meeting. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void rationedWorseningBeforeTheAnswerSounds(boolean isAccepted) {
+    var _ = orbitBeside(LEVEL);
+    scene.south.submits(amendment(LEVEL.from(420)));
+    mustSound(11, 14, CONFLICT);
+    scene.south.submits(amendment(LEVEL.from(150), MUCH_LATER));
+    TakeOffAnswer answer = check(stayMuchLonger());
+    if (isAccepted) {
+      accept(answer);
+    }
+    mustSound(15, 80, CONFLICT);
+  }
+
+  private void orbitBroadlyBeside(SceneArea souths) {
+    scene.set("disclosure", "broad");
+    var _ = orbitBeside(souths);
+  }
+
+  @Test
+  void conflictThatABroadFlightCouldNotCheckSounds() {
+    orbitBroadlyBeside(HIGH);
+    TakeOffAnswer answer = check(level("FL300"));
+    assertThat(answer.result()).isEqualTo(TakeOffResult.NOT_KNOWN);
+    accept(answer);
+    mustSound(14, 20, CONFLICT);
+  }
+
+  @Test
+  void namedConflictWithABroadFlightIsSilent() {
+    var _ = orbitBeside(ABOVE.around(90, 90));
+    var _ = declare(scene.south, block("ORLAN2", HIGH).toBuilder().broad(true).build());
+    accept(check(level("FL300")));
+    scene.playUntil(35);
+
+    scene.mustList(CONFLICT);
+    scene.mustNotHaveSounded(0, 35, CONFLICT);
+  }
+
+  /**
+   * North knows ORLAN1's block on the way home, but cannot ask about {@link #HIGH}. The answer
+   * therefore names a meeting in half an hour, although the first one is in two minutes.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void earlierMeetingThatTheAnswerCouldNotCheckSounds(boolean isBroad) {
+    scene.set("disclosure", isBroad ? "broad" : "exact");
+    SceneArea homeward = SceneArea.circle(2).around(0, -20).between(16_000, 30_000).from(1_800);
+    var _ = orbitBeside(homeward);
+    scene.south.submits(amendment(HIGH, homeward));
+    play(3);
+    if (!isBroad) {
+      var _ = check(climb());
+      scene.sky().cutLink("north", "south");
+    }
+    TakeOffAnswer answer = check(level("FL300"));
+    assertThat(answer.result()).isEqualTo(TakeOffResult.NO_MOVE);
+    scene.sky().repairLink("north", "south");
+    accept(answer);
+    mustSound(18, 55, CONFLICT);
+  }
+
+  private NoticeRequest.Declare route(String label, int knots, String from, String to) {
+    return sortie("%s [FL150, %d kt] to %s".formatted(from, knots, to)).toBuilder()
+        .label(label)
+        .build();
+  }
+
+  /** Lets HAWK1 fly north from the origin, and acknowledges its conflict with South's route. */
+  private void flyNorthMeeting(NoticeRequest.Declare souths) {
+    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
+    declareBoth(route("HAWK1", 300, place(0, 0), place(0, 60)), souths);
+    activate(scene.north, hawk);
+    activate(scene.south, orlan);
+    scene.playUntil(10);
+    assertThat(conflict(scene.north).quiet()).isFalse();
+  }
+
+  private void diversionMustBeShownAsNewOrSound(String field) {
+    TakeOffAnswer answer =
+        check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, field));
+    accept(answer);
+    scene.playUntil(35);
+
+    scene.assertSounds(11, 35, CONFLICT).hasSize(answer.result() == TakeOffResult.NO_MOVE ? 0 : 1);
+  }
+
+  @Test
+  void diversionThatTurnsAWidePassIntoACollisionIsShownAsNewOrSounds() {
+    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
+    diversionMustBeShownAsNewOrSound(place(9.5, 60));
+  }
+
+  @Test
+  void diversionTowardsASlowlyOvertakingFlightIsShownAsNewOrSounds() {
+    flyNorthMeeting(route("ORLAN1", 325, place(0, -9), place(0, 56)));
+    diversionMustBeShownAsNewOrSound(place(0, -60));
+  }
+
+  @Test
+  void widePassThatSouthTurnsIntoACollisionSounds() {
+    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
+    scene.south.submits(
+        route("ORLAN1", 300, place(4.5, 60), place(-4.5, 0)).toBuilder().entity(orlan).build());
+    mustSound(11, 30, CONFLICT);
   }
 }

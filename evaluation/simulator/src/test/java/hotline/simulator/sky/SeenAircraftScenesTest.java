@@ -8,9 +8,12 @@ import hotline.api.request.FlightChange;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.NoticeRequest.ChangeInFlight;
 import hotline.api.request.TakeOffChoice;
+import hotline.api.request.TrafficRequest;
 import hotline.api.view.NoticeStatus;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -253,5 +256,170 @@ class SeenAircraftScenesTest extends FollowedFlightScenes {
     boolean isProtected = !southChecks(hawk.blockAt(200)).preview().conflicts().isEmpty();
     assertThat(stateAtSouth(flight))
         .isEqualTo(isProtected ? NoticeStatus.ACTIVATED : NoticeStatus.NONCONFORMING);
+  }
+
+  private SceneAircraft member(String callsign, double x, double y) {
+    return scene.aircraft(callsign, x, y).flies(0, 120, 10_000);
+  }
+
+  /** Adds an intruder that passes over the origin, and descends towards a place 20 NM east. */
+  private SceneAircraft crossingEast() {
+    return scene.aircraft("OTHER", 0, 3).flies(80, 300, 13_000).at(150).heightTo(10_000);
+  }
+
+  /** What happens before the intruder reaches the second aircraft of a flight. */
+  enum FirstPass {
+    OVER_THE_WINGMAN,
+    WITH_AN_ALERT,
+    BEFORE_A_RESTART,
+    OVER_A_BROAD_FLIGHT,
+    OVER_A_MEMBER_THAT_LEAVES_THE_FLIGHT,
+    OVER_A_MEMBER_THAT_LANDS
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void intruderSoundsForTheSecondAircraftThatItReaches(FirstPass pass) {
+    SceneAircraft hawk = member("HAWK1", -20, 0);
+    boolean isReversed = pass == FirstPass.OVER_THE_WINGMAN;
+    SceneAircraft two = member("HAWK2", isReversed ? 20 : 0, 0);
+    SceneAircraft three = member("HAWK3", isReversed ? 0 : 20, 0);
+    SceneAircraft other = crossingEast();
+    switch (pass) {
+      case WITH_AN_ALERT -> other.at(0).flies(80, 300, 10_000).heightTo(13_000);
+      case OVER_A_BROAD_FLIGHT -> scene.set("disclosure", "broad");
+      case OVER_A_MEMBER_THAT_LANDS ->
+          two.flies(0, 60, 8_000).heightTo(500, 8_000).at(58).onGround(true).speedTo(0, 20);
+      default -> {}
+    }
+    scene.north.launches(circle(40), hawk, two, three);
+    scene.playUntil(60);
+    switch (pass) {
+      case BEFORE_A_RESTART -> scene.restartNorth();
+      case OVER_A_MEMBER_THAT_LEAVES_THE_FLIGHT ->
+          scene.north.submits(
+              new TrafficRequest.FlownBy(
+                  scene.north.flightId(hawk), "HAWK1", null, null, null, List.of("HAWK3")));
+      default -> {}
+    }
+    SceneAircraft second = isReversed ? two : three;
+    int lossS = second.firstLossOfSeparationS(other, 600);
+    scene.playUntil(lossS - 60);
+    scene.mustHaveSounded(55, lossS - 60, TRAFFIC + ".*OTHER");
+  }
+
+  @Test
+  void wingmanThatSplitsOffSoundsForAnIntruderThatHasSoundedForTheFormation() {
+    SceneAircraft hawk = member("HAWK1", 0, 0);
+    SceneAircraft wingman = member("HAWK2", 0.5, 0).turnsTo(90, 6).speedTo(300);
+    SceneAircraft other = scene.aircraft("OTHER", 7, 2).flies(90, 200, 13_000);
+    other.at(90).heightTo(10_000);
+    scene.north.launches(circle(40), hawk, wingman);
+    mustSoundAhead(wingman, other, 0, 60);
+  }
+
+  /** How a formation flies while an intruder stays 3,000 ft above it, and 3 NM to its right. */
+  enum Formation {
+    CLOSE,
+    SPLITS_AWAY_FROM_THE_INTRUDER,
+    JOINS
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void intruderThatComesNoNearerToAFormationSoundsOnce(Formation formation) {
+    SceneAircraft hawk = member("HAWK1", 0, 0);
+    SceneAircraft wingman = member("HAWK2", formation == Formation.JOINS ? 6 : -1, 0);
+    switch (formation) {
+      case SPLITS_AWAY_FROM_THE_INTRUDER -> wingman.turnsTo(270, -6).speedTo(240);
+      case JOINS -> wingman.driftsEast(-100);
+      case CLOSE -> {}
+    }
+    var _ = abeam(13_000);
+    scene.north.launches(circle(30), hawk, wingman);
+    scene.playUntil(85);
+
+    scene.assertSounds(0, 85, TRAFFIC).hasSize(1);
+  }
+
+  @Test
+  void intruderThatOvertakesAFormationInTrailSoundsOnce() {
+    var _ = scene.aircraft("OTHER", 1, -22).flies(0, 420, 13_000);
+    scene.north.launches(
+        circle(40),
+        member("HAWK1", 0, 0),
+        member("HAWK2", 0, -3),
+        member("HAWK3", 0, -6),
+        member("HAWK4", 0, -9));
+    scene.playUntil(70);
+
+    scene.assertSounds(0, 70, TRAFFIC).hasSize(1);
+  }
+
+  /** The intruder orbits just outside the block, and HAWK1 is out of its reach on the first lap. */
+  @ParameterizedTest
+  @ValueSource(doubles = {12.5, 14})
+  void orbitingIntruderSoundsOnTheFirstLapWithinReach(double eastNm) {
+    SceneAircraft hawk = scene.aircraft("HAWK1", -4, 0).flies(90, 180, 10_000).at(250).turns(3);
+    SceneAircraft other = scene.aircraft("OTHER", eastNm, 0).flies(180, 180, 13_000).turns(3);
+    other.at(220).heightTo(10_000);
+    scene.north.launches(circle(10), hawk);
+    mustSoundAhead(hawk, other, 0, 60);
+  }
+
+  /** Lets HAWK1 climb 3,000 ft above its level, and reports it as off its plan at 40 s. */
+  private String deviateInLevel(String level, int feet, Consumer<SceneAircraft> script) {
+    script.accept(scene.aircraft("HAWK1", 0, 0).flies(0, 180, feet).heightTo(feet + 3_000, 6_000));
+    String flight = launchNorthbound(level);
+    scene.playUntil(40);
+    scene.north.submits(new NoticeRequest.ChangeState(flight, NoticeStatus.NONCONFORMING));
+    return flight;
+  }
+
+  private void mustBeProtectedOrOffPlan(String flight, int feet) {
+    scene.playUntil(85);
+    SceneArea ahead =
+        circle(0.3).around(0, 10).between(feet - 100, feet + 100).from(198).until(202);
+    boolean isProtected = !southChecks(ahead).preview().conflicts().isEmpty();
+    assertThat(isProtected || stateAtSouth(flight) == NoticeStatus.NONCONFORMING).isTrue();
+  }
+
+  /** The altitude report fails at 28 s, and HAWK1 climbs on to FL160. */
+  @ParameterizedTest
+  @EnumSource(names = {"AS_FLOWN", "DIVERT"})
+  void changeAfterTheAltitudeHasFailedInAClimbLeavesNoLevelUnprotected(FlightChange kind) {
+    String flight =
+        deviateInLevel("FL100", 10_000, it -> it.at(28).sendsHeight(false).heightTo(16_000));
+    String place = kind == FlightChange.DIVERT ? SceneArea.place(0, 80).typedPlace() : null;
+    boolean _ = make(new ChangeInFlight(flight, kind, null, null, null, place));
+    mustBeProtectedOrOffPlan(flight, 16_000);
+  }
+
+  @Test
+  void flightThatWasPlannedAboveSeaLevelIsDeclaredAtItsRealLevel() {
+    String flight = deviateInLevel("4000 ft AMSL", 4_000, _ -> {});
+    boolean _ = make(new ChangeInFlight(flight, FlightChange.AS_FLOWN));
+    mustBeProtectedOrOffPlan(flight, 7_000);
+  }
+
+  @Test
+  void flightIsDeclaredAsFlownOnceItsAltitudeReturns() {
+    String flight =
+        deviateInLevel("FL100", 10_000, it -> it.at(5).sendsHeight(false).at(50).sendsHeight(true));
+    assertThat(make(new ChangeInFlight(flight, FlightChange.AS_FLOWN))).isFalse();
+    scene.playUntil(60);
+
+    assertThat(make(new ChangeInFlight(flight, FlightChange.AS_FLOWN))).isTrue();
+    mustBeProtectedOrOffPlan(flight, 13_000);
+  }
+
+  @Test
+  void answerIsNotAcceptedOnceTheAltitudeHasFailed() {
+    String flight = deviateInLevel("FL100", 10_000, it -> it.at(43).sendsHeight(false));
+    scene.north.submits(new ChangeInFlight(flight, FlightChange.AS_FLOWN));
+    scene.playUntil(80);
+
+    var press = new NoticeRequest.AcceptTakeOff(flight, TakeOffChoice.NOW, null);
+    assertThat(scene.north.api().submit(press).done()).isFalse();
   }
 }
