@@ -11,6 +11,9 @@ package hotline.airspace;
  *     different datums, 0 to {@link HeightBand#DATUM_MARGIN_MAX_FEET}
  */
 public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet) {
+  /** How much closer a pass may become, as a share of the minima, and still be the same. */
+  private static final double CLOSER_SHARE_MAX = 0.5;
+
   private static final long HORIZONTAL_MAX_MM = 1_000_000_000L;
   private static final long VERTICAL_MAX_FEET = Integer.MAX_VALUE;
 
@@ -49,6 +52,14 @@ public record Minima(long horizontalMm, long verticalFeet, long datumMarginFeet)
    */
   public double share(double horizontalDistanceMm, double verticalDistanceFeet) {
     return Math.max(horizontalDistanceMm / horizontalMm, verticalDistanceFeet / verticalFeet);
+  }
+
+  /**
+   * Returns whether a pass has become much closer, given its {@link #share} now and before. It has
+   * if it no longer keeps the minima, or has lost more than half of them.
+   */
+  public static boolean isMuchCloser(double share, double shareBefore) {
+    return share < 1 && (shareBefore >= 1 || shareBefore - share > CLOSER_SHARE_MAX);
   }
 
   /** Returns the component-wise maximum of these minima and {@code other}. */

@@ -56,9 +56,9 @@ public record RegionContact(Finding finding, TimeInterval times, Regions regions
         .reduce(1.0, Math::min);
   }
 
-  /** Returns whether both aircraft fly on paths that keep the minima, so that only buffers meet. */
-  public boolean pathsKeepMinima() {
-    return regions.own.path() != null && regions.other.path() != null && separationShare() >= 1;
+  /** Works like {@link #separationShare}, but assumes the worst of an aircraft in a block. */
+  public double leastSeparationShare() {
+    return regions.own.path() == null || regions.other.path() == null ? 0 : separationShare();
   }
 
   /**

@@ -207,7 +207,7 @@ final class ConflictMemory {
     }
     return !isWithin(now.overlapBand(), seen.overlapBand())
         || isElsewhere(now.place(), seen.place())
-        || (seen.pathsKeepMinima() && !now.pathsKeepMinima());
+        || now.isMuchCloserThan(seen);
   }
 
   private static boolean isWithin(Band inner, Band outer) {

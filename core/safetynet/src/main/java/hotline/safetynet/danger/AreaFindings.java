@@ -73,8 +73,6 @@ public final class AreaFindings implements Check {
   private static final int COARSE = 0;
   private static final int EXACT = 1;
   private static final int UNPROTECTED = 2;
-
-  /** The degree for being within reach of a flight's first element. The others follow it. */
   private static final int WITHIN_REACH = 3;
 
   private final CheckedTraffic traffic;
@@ -313,32 +311,23 @@ public final class AreaFindings implements Check {
           add(new Aspect(DangerEvent.Type.INFRINGED, id, UNPROTECTED), ration);
         }
       } else {
-        for (var element : elementsByIndex().entrySet()) {
-          boolean isAlerted = element.getValue().stream().anyMatch(this::hasSoundedWith);
-          if (isAlerted || element.getValue().stream().anyMatch(this::isUnwarned)) {
-            var aspect = new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH + element.getKey());
-            add(aspect, ration, isAlerted);
-          }
-        }
+        SeparationReach.clustersOf(traffic.scene, areas.airborneIn(area)).forEach(this::judgeReach);
       }
     }
 
     /**
-     * Groups the flight's airborne aircraft by the index of the first one that is within their
-     * minima. A close formation thus has one sound, and a distant wingman has another.
+     * Sounds once for some of our aircraft that fly together, if the intruder may reach any. Each
+     * of them remembers the sound, so that splitting and joining neither repeat it nor use it up.
      */
-    private Map<Integer, List<String>> elementsByIndex() {
-      List<String> airborne = areas.airborneIn(area).stream().sorted().toList();
-      Map<Integer, List<String>> elements = new TreeMap<>();
-      for (String ours : airborne) {
-        int index = 0;
-        while (!airborne.get(index).equals(ours)
-            && !SeparationReach.mayLoseSeparation(traffic.scene, airborne.get(index), ours, 0)) {
-          index++;
-        }
-        elements.computeIfAbsent(index, _ -> new ArrayList<>()).add(ours);
+    private void judgeReach(List<String> element) {
+      boolean isAlerted = element.stream().anyMatch(this::hasSoundedWith);
+      if (isAlerted || element.stream().anyMatch(this::isUnwarned)) {
+        List<Aspect> aspects =
+            element.stream()
+                .map(ours -> new Aspect(DangerEvent.Type.RAISED, id, WITHIN_REACH, ours))
+                .toList();
+        add(aspects, ration, isAlerted);
       }
-      return elements;
     }
 
     /** Returns whether an alert with one of our aircraft has sounded, for the same encounter. */
@@ -365,21 +354,23 @@ public final class AreaFindings implements Check {
     }
 
     private void add(Aspect aspect, Ration shared) {
-      add(aspect, shared, occupants.stream().anyMatch(this::hasSoundedWith));
+      add(List.of(aspect), shared, occupants.stream().anyMatch(this::hasSoundedWith));
     }
 
-    /** Adds an aspect that sounds, unless the officer already knows of it, as from an alert. */
-    private void add(Aspect aspect, Ration shared, boolean isAlerted) {
-      boolean isKnown =
-          sounds
-              && row != AirspaceSounds.EVERY_STEP
-              && !memory.tell(area, aspect, traffic.nowUs)
-              && !areas.isRenewed(area, intrusion);
-      if (isKnown || isAlerted) {
-        found.with(aspect, Treatment.Quiet.COVERED);
-      } else {
-        found.withIf(sounds, aspect, shared);
+    /** Adds aspects that share one sound, unless the officer already knows of any of them. */
+    private void add(List<Aspect> aspects, Ration shared, boolean isAlerted) {
+      boolean isNews = true;
+      if (sounds && row != AirspaceSounds.EVERY_STEP) {
+        for (Aspect each : aspects) {
+          isNews &= memory.tell(area, each, traffic.nowUs);
+        }
       }
+      if (isAlerted || !(isNews || areas.isRenewed(area, intrusion))) {
+        found.with(aspects.getFirst(), Treatment.Quiet.COVERED);
+      } else {
+        found.withIf(sounds, aspects.getFirst(), shared);
+      }
+      aspects.stream().skip(1).forEach(each -> found.with(each, Treatment.Quiet.COVERED));
     }
   }
 }

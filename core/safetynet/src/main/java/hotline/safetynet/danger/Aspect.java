@@ -7,10 +7,16 @@ import hotline.traffic.watch.Course;
  *
  * @param subject the aircraft to which the aspect applies; empty if it applies to a pair
  * @param degree distinguishes the aspects of one type and subject
+ * @param endangered the aircraft of ours that the subject may reach; empty if it is no particular
+ *     one
  */
-public record Aspect(DangerEvent.Type type, String subject, int degree) {
+public record Aspect(DangerEvent.Type type, String subject, int degree, String endangered) {
   /** How long a level must be absent to be news again, so that it does not sound at a threshold. */
   private static final long LEVEL_HOLD_US = 15_000_000;
+
+  public Aspect(DangerEvent.Type type, String subject, int degree) {
+    this(type, subject, degree, "");
+  }
 
   /** Returns the aspect of a pair that has a threat. Degree 0 belongs to the alert itself. */
   static Aspect of(Course.Threat threat) {

@@ -2,6 +2,8 @@ package hotline.traffic.watch;
 
 import hotline.airspace.Minima;
 import hotline.traffic.separation.RelativeMotion;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Finds the pairs that could lose separation, whether or not that is predicted. */
 public final class SeparationReach {
@@ -33,5 +35,23 @@ public final class SeparationReach {
       }
     }
     return false;
+  }
+
+  /** Divides aircraft into groups, each of which is linked by pairs that are within the minima. */
+  public static List<List<String>> clustersOf(Scene scene, List<String> aircraft) {
+    List<String> rest = new ArrayList<>(aircraft);
+    List<List<String>> clusters = new ArrayList<>();
+    while (!rest.isEmpty()) {
+      List<String> cluster = new ArrayList<>(List.of(rest.removeFirst()));
+      for (int i = 0; i < cluster.size(); i++) {
+        String member = cluster.get(i);
+        List<String> near =
+            rest.stream().filter(each -> mayLoseSeparation(scene, member, each, 0)).toList();
+        rest.removeAll(near);
+        cluster.addAll(near);
+      }
+      clusters.add(cluster);
+    }
+    return clusters;
   }
 }

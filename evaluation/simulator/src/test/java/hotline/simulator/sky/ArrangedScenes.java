@@ -8,7 +8,9 @@ import hotline.api.query.TakeOffApi.TakeOffAnswer;
 import hotline.api.query.TodoApi.ListedItem;
 import hotline.api.request.ArrangementRequest;
 import hotline.api.request.ArrangementRequest.Step;
+import hotline.api.request.MessageRequest;
 import hotline.api.request.NoticeRequest;
+import hotline.api.view.AnswerWord;
 import hotline.api.view.ArrangementViews.ArrangementDraft;
 import hotline.api.view.ArrangementViews.ArrangementForm;
 import hotline.api.view.FlightViews;
@@ -16,6 +18,7 @@ import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.NoticeStatus;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 
 /**
@@ -159,6 +162,23 @@ abstract class ArrangedScenes {
   void assertArranged(boolean expected) {
     assertThat(conflict(scene.north).arranged()).as("arranged at North").isEqualTo(expected);
     assertThat(conflict(scene.south).arranged()).as("arranged at South").isEqualTo(expected);
+  }
+
+  /** Lets North and then South answer UNABLE. Only South's answer may sound from the given time. */
+  void mustSoundOnlyWhenNeitherCanMove(int fromS) {
+    scene.playUntil(fromS + 30);
+    answerUnable(scene.north, conflict(scene.north).messageId());
+    scene.playUntil(fromS + 35);
+    answerUnable(scene.south, conflict(scene.south).counterMessageId());
+    scene.playUntil(fromS + 40);
+
+    scene.mustNotHaveSounded(fromS, fromS + 35, "^CONFLICT ");
+    scene.mustHaveSounded(fromS + 36, fromS + 40, "^CONFLICT ");
+  }
+
+  void answerUnable(SceneOfficer officer, @Nullable String request) {
+    officer.submits(new MessageRequest.Answer(requireNonNull(request), AnswerWord.UNABLE, ""));
+    play(3);
   }
 
   /** Returns the kinds that sound in South's room, whose officer acknowledges nothing. */

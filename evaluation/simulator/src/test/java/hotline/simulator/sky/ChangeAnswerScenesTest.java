@@ -361,9 +361,10 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
     mustSound(21, 45, CONFLICT);
   }
 
+  /** An acceptance is not stored, because no officer has seen the conflict's own card. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void acknowledgedConflictIsSilentAfterARestart(boolean isByChange) {
+  void restartKeepsAnAcknowledgementButNoAcceptance(boolean isByChange) {
     if (isByChange) {
       climbInto(ABOVE);
     } else {
@@ -374,7 +375,7 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
     scene.playUntil(45);
 
     scene.mustList(CONFLICT);
-    scene.mustNotHaveSounded(20, 45, CONFLICT);
+    scene.assertSounds(20, 45, CONFLICT).hasSize(isByChange ? 1 : 0);
   }
 
   @Test
@@ -500,6 +501,17 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
   void diversionThatTurnsAWidePassIntoACollisionIsShownAsNewOrSounds() {
     flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
     diversionMustBeShownAsNewOrSound(place(9.5, 60));
+  }
+
+  @GateTest
+  @Test
+  void acceptedWorseningSoundsWhenNeitherPartyCanMoveAgain() {
+    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
+    answerUnable(scene.south, conflict(scene.south).messageId());
+    answerUnable(scene.north, conflict(scene.north).counterMessageId());
+    accept(check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, place(9.5, 60))));
+
+    mustSoundOnlyWhenNeitherCanMove(17);
   }
 
   @Test

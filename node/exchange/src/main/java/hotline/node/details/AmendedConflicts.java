@@ -2,6 +2,7 @@ package hotline.node.details;
 
 import hotline.airspace.AgreedMinima;
 import hotline.airspace.ClosestApproach;
+import hotline.airspace.Minima;
 import hotline.api.view.FlightViews.ConflictPeriod;
 import hotline.line.arrangement.ConflictArea;
 import hotline.line.base.NoticeRef;
@@ -21,9 +22,6 @@ import java.util.Optional;
  * every doubt, the conflict is worse.
  */
 record AmendedConflicts(ExchangeStore store, Terms terms) {
-  /** How much closer two paths may come, as a share of the minima. */
-  private static final double CLOSER_SHARE_MAX = 0.5;
-
   /** Returns whether a conflict is at the place and time of a request's, and is not much closer. */
   boolean isNoWorse(Conflict now, Request asked) throws IOException {
     List<ExactVolume> own = declared(asked.own());
@@ -45,10 +43,8 @@ record AmendedConflicts(ExchangeStore store, Terms terms) {
   }
 
   private static boolean isCloser(Conflict now, Conflict then) {
-    double shareNow = shareOfMinima(now);
-    double shareThen = shareOfMinima(then);
     return (then.marginsOnly() && !now.marginsOnly())
-        || (shareNow < 1 && (shareThen >= 1 || shareThen - shareNow > CLOSER_SHARE_MAX));
+        || Minima.isMuchCloser(shareOfMinima(now), shareOfMinima(then));
   }
 
   /** Returns the closest approach as a share of the minima, which is 0 without two paths. */

@@ -2,6 +2,7 @@ package hotline.api.view;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import hotline.airspace.Datum;
+import hotline.airspace.Minima;
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
@@ -295,6 +296,19 @@ public final class FlightViews {
           && horizontalMm != null
           && verticalFeet != null
           && (horizontalMm >= minima.horizontalMm() || verticalFeet >= minima.verticalFeet());
+    }
+
+    /** Returns whether the two paths pass much closer than in an earlier form of this conflict. */
+    public boolean isMuchCloserThan(Conflict earlier) {
+      return Minima.isMuchCloser(shareOfMinima(), earlier.shareOfMinima());
+    }
+
+    /** Returns the closest approach as a share of the minima, which is 0 without two paths. */
+    private double shareOfMinima() {
+      return minima == null || horizontalMm == null || verticalFeet == null
+          ? 0
+          : new Minima(minima.horizontalMm(), minima.verticalFeet())
+              .share((double) horizontalMm, (double) verticalFeet);
     }
 
     /** Returns whether a user's text is this conflict's name or its reference, in any case. */

@@ -1,5 +1,6 @@
 package hotline.node.service.plan;
 
+import hotline.airspace.Minima;
 import hotline.airspace.TimeInterval;
 import hotline.api.RefusedException;
 import hotline.flight.FlightAirspace;
@@ -22,7 +23,7 @@ import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks the options of one change in flight. Only what the flight does not meet already, at about
- * the same time, is an obstacle. So is a flight whose arrangement the change ends, and one whose
- * path keeps the minima only without the change. This class is not thread-safe.
+ * the same time, is an obstacle. So is a flight whose arrangement the change ends, and one that the
+ * change brings much closer. This class is not thread-safe.
  */
 final class ChangeCheck {
   /** How much earlier or later than before a conflict may be, and still be the same one. */
@@ -42,11 +43,13 @@ final class ChangeCheck {
   /**
    * What an option meets.
    *
+   * @param unexamined the flights nearby whose volumes are not all known
    * @param gaps the reasons why more could be in its way
    */
   record Result(
       List<Contact> obstacles,
       List<Finding> remaining,
+      List<Finding> unexamined,
       List<Sentence> gaps,
       boolean blocksConflict) {
     boolean isFree() {
@@ -111,7 +114,8 @@ final class ChangeCheck {
     }
     Result result = check(option);
     failures.addAll(result.gaps);
-    return new Result(result.obstacles, result.remaining, failures, result.blocksConflict);
+    return new Result(
+        result.obstacles, result.remaining, result.unexamined, failures, result.blocksConflict);
   }
 
   /** Checks an option against the stored answers. */
@@ -126,12 +130,16 @@ final class ChangeCheck {
         traffic.compare(
             present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()));
     KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
-    Set<KnownTraffic.Source> newlyTooClose = sourcesTooClose(after);
-    newlyTooClose.removeAll(sourcesTooClose(unchanged));
+    Map<KnownTraffic.Source, Double> sharesBefore = separationSharesOf(unchanged);
+    Map<KnownTraffic.Source, Double> muchCloser = separationSharesOf(after);
+    muchCloser
+        .entrySet()
+        .removeIf(
+            it -> !Minima.isMuchCloser(it.getValue(), sharesBefore.getOrDefault(it.getKey(), 1.0)));
     List<Contact> before =
         unchanged
             .contactsAfter(0)
-            .filter(it -> !newlyTooClose.contains(it.finding().source()))
+            .filter(it -> !muchCloser.containsKey(it.finding().source()))
             .filter(it ->
                 it.finding().source().notice() == null
                     || !unarranged.contains(it.finding().source().flight().entity()))
@@ -153,19 +161,19 @@ final class ChangeCheck {
     return new Result(
         byNovelty.getOrDefault(true, List.of()),
         byNovelty.getOrDefault(false, List.of()).stream().map(Contact::finding).distinct().toList(),
+        unexamined.flights(),
         node.traffic().describe(unexamined),
         blocksConflict);
   }
 
-  /** Returns what a flight meets with more than the buffers around two paths. */
-  private static Set<KnownTraffic.Source> sourcesTooClose(KnownTraffic.Comparison comparison) {
-    Set<KnownTraffic.Source> sources = new HashSet<>();
+  /** Returns how close a flight comes to each thing that it meets, as a share of the minima. */
+  private static Map<KnownTraffic.Source, Double> separationSharesOf(
+      KnownTraffic.Comparison comparison) {
+    Map<KnownTraffic.Source, Double> shares = new HashMap<>();
     for (RegionContact each : comparison.encounters()) {
-      if (!sources.contains(each.finding().source()) && !each.pathsKeepMinima()) {
-        sources.add(each.finding().source());
-      }
+      shares.merge(each.finding().source(), each.leastSeparationShare(), Math::min);
     }
-    return sources;
+    return shares;
   }
 
   private boolean isNew(Contact contact, List<Contact> before) {
@@ -192,10 +200,18 @@ final class ChangeCheck {
     return startsUs;
   }
 
-  /** Returns the starts of those obstacles that an answer names, and does not merely count. */
-  Map<KnownTraffic.Source, Long> namedStartsUsOf(List<Contact> obstacles) {
-    return startsUsOf(obstacles).entrySet().stream()
+  /**
+   * Returns the starts of the obstacles that an answer shows in full. It must name each, and not
+   * merely count it, and the flight must have no further meeting with it, whether known or not.
+   */
+  Map<KnownTraffic.Source, Long> shownStartsUsOf(Result result) {
+    Set<KnownTraffic.Source> partlyShown =
+        Stream.concat(result.remaining().stream(), result.unexamined().stream())
+            .map(Finding::source)
+            .collect(Collectors.toSet());
+    return startsUsOf(result.obstacles()).entrySet().stream()
         .limit(TakeOffAnswers.OBSTACLES_NAMED_MAX)
+        .filter(each -> !partlyShown.contains(each.getKey()))
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
@@ -212,18 +228,18 @@ final class ChangeCheck {
 
   /**
    * Returns the flights whose conflicts an officer accepts by choosing an option. These are the
-   * obstacles that the answer named, provided that they have not been amended since, and are not in
-   * the way much earlier than it said. A flight whose arrangement the option ends is not among
-   * them, because the pilot then has to be told.
+   * obstacles that the answer showed in full, provided that they have not been amended since, and
+   * are not in the way much earlier than it said. A flight whose arrangement the option ends is not
+   * among them, because the pilot then has to be told.
    *
-   * @param namedStartsUs the result of {@link #namedStartsUsOf} for the answer
+   * @param shownStartsUs the result of {@link #shownStartsUsOf} for the answer
    */
-  List<NoticeRef> flightsAcceptedWith(Map<KnownTraffic.Source, Long> namedStartsUs, Option option) {
+  List<NoticeRef> flightsAcceptedWith(Map<KnownTraffic.Source, Long> shownStartsUs, Option option) {
     List<EntityId> unarranged = flightsUnarrangedBy(option);
-    return startsUsOf(check(option).obstacles()).entrySet().stream()
+    return shownStartsUsOf(check(option)).entrySet().stream()
         .filter(each ->
             each.getValue() + SAME_CONFLICT_US
-                >= namedStartsUs.getOrDefault(each.getKey(), Long.MAX_VALUE))
+                >= shownStartsUs.getOrDefault(each.getKey(), Long.MAX_VALUE))
         .flatMap(each -> Stream.ofNullable(each.getKey().notice()))
         .filter(each -> !unarranged.contains(each.entity()))
         .toList();

@@ -173,11 +173,7 @@ public final class ChangeService {
             List.copyOf(cautions),
             options);
     list.showChange(
-        flight.versionRef(),
-        answer,
-        request,
-        check.flownOn(now),
-        check.namedStartsUsOf(result.obstacles()));
+        flight.versionRef(), answer, request, check.flownOn(now), check.shownStartsUsOf(result));
     return answer;
   }
 
