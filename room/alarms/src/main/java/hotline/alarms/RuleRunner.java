@@ -50,6 +50,7 @@ final class RuleRunner {
   // This object's lock guards the remaining fields.
   private final Set<Class<?>> loggedFailures = new HashSet<>();
   private @Nullable Result latest;
+  private Map<String, Instant> startTimes = Map.of();
   private @Nullable Request next;
   private boolean running;
   private long startedNs;
@@ -153,16 +154,16 @@ final class RuleRunner {
    * sound.
    */
   private List<TodoItem> withStartTimes(List<TodoItem> items, Instant now) {
-    Map<String, Instant> known = new HashMap<>();
-    if (latest != null) {
-      latest.items().forEach(item -> known.put(item.id() + item.sounds(), item.raised()));
+    Map<String, Instant> known = startTimes;
+    startTimes = new HashMap<>();
+    List<TodoItem> dated = new ArrayList<>();
+    for (TodoItem item : items) {
+      String name = item.id() + item.sounds();
+      dated.add(
+          item.facts().raised() != null ? item : item.withRaised(known.getOrDefault(name, now)));
+      startTimes.put(name, dated.getLast().raised());
     }
-    return items.stream()
-        .map(item ->
-            item.facts().raised() != null
-                ? item
-                : item.withRaised(known.getOrDefault(item.id() + item.sounds(), now)))
-        .toList();
+    return List.copyOf(dated);
   }
 
   /** Returns the latest result, without waiting for an evaluation that is in progress. */
