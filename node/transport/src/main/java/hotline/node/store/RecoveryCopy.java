@@ -92,7 +92,9 @@ public final class RecoveryCopy {
       throws SQLException {
     execute(connection, "ATTACH ? AS copy", scratch.toAbsolutePath().toString());
     try (Statement statement = connection.createStatement()) {
-      statement.execute("PRAGMA copy.journal_mode=OFF");
+      // Without a journal, a failed write would corrupt the attached file, and SQLite would report
+      // that damage for every statement of this connection.
+      statement.execute("PRAGMA copy.journal_mode=MEMORY");
       statement.execute("PRAGMA copy.synchronous=OFF");
       statement.execute("PRAGMA copy.max_page_count=" + pagesMax);
       statement.execute(

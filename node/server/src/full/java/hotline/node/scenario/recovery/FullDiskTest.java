@@ -189,6 +189,24 @@ class FullDiskTest {
   }
 
   @Test
+  void recoveryCopyThatFillsTheDiskLeavesItsDatabaseIntact() throws Exception {
+    String database = hostDataFolder.resolve("copied.db").toString();
+    Process copier =
+        simulatedDisk
+            .installFullDiskIn(
+                jvmLauncher.newProcessBuilder(
+                    FullDiskCopier.class, database, diskFullMarker.toString()),
+                hostDataFolder,
+                diskFullMarker)
+            .start();
+    try (BufferedReader output = copier.inputReader(StandardCharsets.UTF_8)) {
+      assertThat(output.lines()).hasSize(6).containsOnly("FULL");
+    } finally {
+      copier.destroyForcibly();
+    }
+  }
+
+  @Test
   void sequencerResumesAutomaticallyWhenSpaceIsFreed() throws Exception {
     try (HostProcess host = new HostProcess()) {
       Files.writeString(diskFullMarker, "0");
