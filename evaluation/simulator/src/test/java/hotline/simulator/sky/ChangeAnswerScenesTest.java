@@ -25,9 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that accepting the answer to a change in flight silences no more than it has shown. */
 @LongTest
-class ChangeAnswerScenesTest extends ArrangedScenes {
-  private static final String CONFLICT = "^CONFLICT ";
-
+class ChangeAnswerScenesTest extends ChangeScenes {
   /** A block at the level of HAWK1's orbit. */
   private static final SceneArea LEVEL =
       SceneArea.circle(3).between(14_000, 16_000).from(600).until(800);
@@ -44,12 +42,6 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
   /** A block between the orbit and the landing. */
   private static final SceneArea ON_THE_WAY =
       SceneArea.circle(4).around(0, -30).between(0, 16_000).until(800);
-
-  private NoticeRequest.Declare sortie(String legs) {
-    var route =
-        new NoticeRequest.Route(List.of(legs), null, null, null, at(0).toString(), null, null);
-    return NoticeRequest.Declare.builder("transit").label("HAWK1").route(route).build();
-  }
 
   private NoticeRequest.Declare orbit(String level) {
     return sortie(
@@ -79,18 +71,6 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
     return new ChangeInFlight(hawk, FlightChange.STAY, null, null, 5L, null);
   }
 
-  private TakeOffAnswer check(ChangeInFlight change) {
-    scene.north.submits(change);
-    return answer();
-  }
-
-  private void accept(TakeOffAnswer answer) {
-    var _ =
-        scene
-            .sky()
-            .submit("north", new NoticeRequest.AcceptTakeOff(hawk, TakeOffChoice.NOW, answer.id()));
-  }
-
   /** Accepts a climb into South's block, and plays until 20 s. */
   private void climbInto(SceneArea souths) {
     var _ = orbitBeside(souths).at(30).heightTo(20_000);
@@ -100,11 +80,6 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
 
   private NoticeRequest amendment(SceneArea souths) {
     return block("ORLAN1", souths).toBuilder().entity(orlan).build();
-  }
-
-  private void mustSound(int fromS, int toS, String pattern) {
-    scene.playUntil(toS);
-    scene.mustHaveSounded(fromS, toS, pattern);
   }
 
   @ParameterizedTest
@@ -240,38 +215,6 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
       accept(answer);
     }
     mustSound(14, 35, CONFLICT);
-  }
-
-  /** ORLAN1 follows 9 NM behind HAWK1 at its level, until HAWK1 is sent back the way it came. */
-  @GateTest
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void conflictOfBuffersThatBecomesRealIsShownAsNewOrSounds(boolean isChange) {
-    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
-    String route = "%s [FL150, 300 kt] to %s";
-    declareBoth(
-        sortie(route.formatted(place(0, 0), place(0, 60))),
-        sortie(route.formatted(place(0, -9), place(0, 51))).toBuilder().label("ORLAN1").build());
-    activate(scene.north, hawk);
-    activate(scene.south, orlan);
-    scene.playUntil(10);
-    assertThat(conflict(scene.north).quiet()).as("only the buffers overlap").isTrue();
-
-    String field = place(0, -60);
-    boolean isShownAsNew = false;
-    if (isChange) {
-      TakeOffAnswer answer =
-          check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, field));
-      isShownAsNew = answer.result() == TakeOffResult.NO_MOVE;
-      accept(answer);
-    } else {
-      scene.north.submits(
-          sortie(route.formatted(place(0, 0), field)).toBuilder().entity(hawk).build());
-    }
-    scene.playUntil(35);
-
-    assertThat(conflict(scene.north).quiet()).isFalse();
-    scene.assertSounds(10, 35, CONFLICT).hasSize(isShownAsNew ? 0 : 1);
   }
 
   /** The start of the conflict moves by a few seconds between the answer and the press. */
@@ -470,61 +413,5 @@ class ChangeAnswerScenesTest extends ArrangedScenes {
     scene.sky().repairLink("north", "south");
     accept(answer);
     mustSound(18, 55, CONFLICT);
-  }
-
-  private NoticeRequest.Declare route(String label, int knots, String from, String to) {
-    return sortie("%s [FL150, %d kt] to %s".formatted(from, knots, to)).toBuilder()
-        .label(label)
-        .build();
-  }
-
-  /** Lets HAWK1 fly north from the origin, and acknowledges its conflict with South's route. */
-  private void flyNorthMeeting(NoticeRequest.Declare souths) {
-    var _ = scene.aircraft("HAWK1", 0, 0).flies(0, 300, 15_000);
-    declareBoth(route("HAWK1", 300, place(0, 0), place(0, 60)), souths);
-    activate(scene.north, hawk);
-    activate(scene.south, orlan);
-    scene.playUntil(10);
-    assertThat(conflict(scene.north).quiet()).isFalse();
-  }
-
-  private void diversionMustBeShownAsNewOrSound(String field) {
-    TakeOffAnswer answer =
-        check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, field));
-    accept(answer);
-    scene.playUntil(35);
-
-    scene.assertSounds(11, 35, CONFLICT).hasSize(answer.result() == TakeOffResult.NO_MOVE ? 0 : 1);
-  }
-
-  @Test
-  void diversionThatTurnsAWidePassIntoACollisionIsShownAsNewOrSounds() {
-    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
-    diversionMustBeShownAsNewOrSound(place(9.5, 60));
-  }
-
-  @GateTest
-  @Test
-  void acceptedWorseningSoundsWhenNeitherPartyCanMoveAgain() {
-    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
-    answerUnable(scene.south, conflict(scene.south).messageId());
-    answerUnable(scene.north, conflict(scene.north).counterMessageId());
-    accept(check(new ChangeInFlight(hawk, FlightChange.DIVERT, null, null, null, place(9.5, 60))));
-
-    mustSoundOnlyWhenNeitherCanMove(17);
-  }
-
-  @Test
-  void diversionTowardsASlowlyOvertakingFlightIsShownAsNewOrSounds() {
-    flyNorthMeeting(route("ORLAN1", 325, place(0, -9), place(0, 56)));
-    diversionMustBeShownAsNewOrSound(place(0, -60));
-  }
-
-  @Test
-  void widePassThatSouthTurnsIntoACollisionSounds() {
-    flyNorthMeeting(route("ORLAN1", 300, place(4.5, 60), place(4.5, 0)));
-    scene.south.submits(
-        route("ORLAN1", 300, place(4.5, 60), place(-4.5, 0)).toBuilder().entity(orlan).build());
-    mustSound(11, 30, CONFLICT);
   }
 }
