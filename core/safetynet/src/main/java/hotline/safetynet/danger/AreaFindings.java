@@ -316,8 +316,9 @@ public final class AreaFindings implements Check {
     }
 
     /**
-     * Sounds once for some of our aircraft that fly together, if the intruder may reach any. Each
-     * of them remembers the sound, so that splitting and joining neither repeat it nor use it up.
+     * Sounds once for a group of our aircraft that fly together, if the intruder could soon come
+     * too close to any of them. The sound is remembered for each aircraft, so that it is neither
+     * repeated nor lost when groups split or join.
      */
     private void judgeReach(List<String> element) {
       boolean isAlerted = element.stream().anyMatch(this::hasSoundedWith);

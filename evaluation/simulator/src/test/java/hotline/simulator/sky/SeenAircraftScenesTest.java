@@ -196,7 +196,7 @@ class SeenAircraftScenesTest extends FollowedFlightScenes {
     return flight;
   }
 
-  /** Makes a change whatever its answer says, and returns whether the node has allowed it. */
+  /** Checks a change and accepts it despite any conflict. Returns false if it is refused. */
   private boolean make(ChangeInFlight change) {
     var api = scene.north.api();
     if (!api.submit(change).done()) {

@@ -60,8 +60,8 @@ public final class TakeOffList implements TakeOffApi {
    *
    * @param request the change in flight that was checked, or null for a take-off
    * @param changed the flight as it would be if that change were made at the time of the check
-   * @param obstacleStartsUs the obstacles of that change which the answer shows in full, each with
-   *     the time from which it is in the way
+   * @param obstacleStartsUs the time at which each obstacle of that change begins, if the answer
+   *     describes that obstacle completely
    */
   public record Shown(
       TakeOffAnswer answer,

@@ -166,7 +166,7 @@ final class ChangeCheck {
         blocksConflict);
   }
 
-  /** Returns how close a flight comes to each thing that it meets, as a share of the minima. */
+  /** Returns the least separation from each flight or keep-out, as a share of the minima. */
   private static Map<KnownTraffic.Source, Double> separationSharesOf(
       KnownTraffic.Comparison comparison) {
     Map<KnownTraffic.Source, Double> shares = new HashMap<>();
@@ -201,8 +201,9 @@ final class ChangeCheck {
   }
 
   /**
-   * Returns the starts of the obstacles that an answer shows in full. It must name each, and not
-   * merely count it, and the flight must have no further meeting with it, whether known or not.
+   * Returns the start time of each obstacle that an answer describes completely. That excludes an
+   * obstacle that the answer only counts, one with which the flight already conflicts at another
+   * time, and one whose volumes are not all known.
    */
   Map<KnownTraffic.Source, Long> shownStartsUsOf(Result result) {
     Set<KnownTraffic.Source> partlyShown =
@@ -227,10 +228,10 @@ final class ChangeCheck {
   }
 
   /**
-   * Returns the flights whose conflicts an officer accepts by choosing an option. These are the
-   * obstacles that the answer showed in full, provided that they have not been amended since, and
-   * are not in the way much earlier than it said. A flight whose arrangement the option ends is not
-   * among them, because the pilot then has to be told.
+   * Returns the flights whose conflicts an officer accepts by choosing an option. The answer must
+   * have described such a flight completely, the flight must not have been amended since, and its
+   * conflict must not begin much earlier than the answer said. A flight whose arrangement the
+   * option ends is excluded, because the pilot then has to be told.
    *
    * @param shownStartsUs the result of {@link #shownStartsUsOf} for the answer
    */

@@ -27,7 +27,8 @@ public final class FullDiskCopier {
     try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, schema)) {
       for (int pages = 0; pages < 6; pages++) {
         int _ = database.executeUpdate("INSERT INTO flight VALUES (zeroblob(40000))");
-        // The limit is read at the first write after the marker appears, so it must appear whole.
+        // The simulated disk reads the marker as soon as it exists, and would take an empty one for
+        // zero bytes. The marker is therefore written under another name first.
         Path draft = marker.resolveSibling("draft");
         Files.move(Files.writeString(draft, String.valueOf(pages * PAGE_BYTES)), marker);
         try {
