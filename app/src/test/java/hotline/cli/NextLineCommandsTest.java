@@ -65,6 +65,18 @@ class NextLineCommandsTest {
       runSuccessfully("notice save --data", southSuccessorDirectory, "--out", again);
       assertThat(readWithoutNoticeReferences(again))
           .isEqualTo(readWithoutNoticeReferences(notices));
+      // A reported take-off amends the copy.
+      runSuccessfully(
+          "notice took-off --data",
+          southSuccessorDirectory,
+          listed.get("reference").asString(),
+          "now");
+      var _ =
+          awaitJson(
+              southSuccessorDirectory, "notice list", all -> all.at("/0/version").asInt() == 2);
+      assertThat(runSuccessfully("notice load --data", southSuccessorDirectory, notices).out())
+          .as("an amended copy is not declared again")
+          .contains(listed.get("reference").asString());
       // After a restore, a notice that was declared since the backup has no volumes.
       ArrayNode saved = (ArrayNode) JsonMapper.shared().readTree(again);
       ((ArrayNode) saved.at("/0/notice/volumes")).removeAll();
@@ -181,6 +193,7 @@ class NextLineCommandsTest {
   }
 
   private static String readWithoutNoticeReferences(Path file) throws IOException {
-    return Files.readString(file).replaceAll("N-[0-9A-Z]{5}|\"entity\":\"[0-9a-f]+\"", "N");
+    return Files.readString(file)
+        .replaceAll("N-[0-9A-Z]{5}|\"(entity|former)\":(\"[0-9a-f]+\"|null)", "N");
   }
 }

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -113,12 +114,14 @@ abstract class NoticeTransferCommands {
     }
     return node.withClient(line -> {
       List<LoadResult> loaded = new ArrayList<>();
+      Map<String, FlightViews.Notice> amendedCopies =
+          OpenFlight.findAmendedCopies(line.notices().notices(false), line.privateStates());
       AtomicInteger done = new AtomicInteger();
       try (ProgressTicker _ =
           node.showProgress(
               () -> Sentence.of("progress.declaring", done.get(), saved.length).toString())) {
         for (SavedNotice each : saved) {
-          loaded.add(loadNotice(line, each));
+          loaded.add(loadNotice(line, each, amendedCopies));
           done.set(loaded.size());
         }
       }
@@ -141,7 +144,8 @@ abstract class NoticeTransferCommands {
     output.printTable(table, "There is no notice in the file.");
   }
 
-  private static LoadResult loadNotice(LineClient line, SavedNotice saved) {
+  private static LoadResult loadNotice(
+      LineClient line, SavedNotice saved, Map<String, FlightViews.Notice> amendedCopies) {
     if (!Instant.parse(saved.end()).isAfter(line.line().now())) {
       return new LoadResult(saved.reference(), "-", "over");
     }
@@ -150,7 +154,10 @@ abstract class NoticeTransferCommands {
       return new LoadResult(saved.reference(), "", reason);
     }
     PrivateState state = saved.privateState();
-    Optional<FlightViews.Notice> existing = findIdenticalNotice(line, saved.notice());
+    Optional<FlightViews.Notice> existing =
+        Optional.ofNullable(state)
+            .map(it -> amendedCopies.get(it.entity()))
+            .or(() -> findIdenticalNotice(line, saved.notice()));
     if (existing.isEmpty()) {
       Reply reply =
           line.submit(OpenFlight.requestFor(saved.notice(), state == null ? null : state.legs()));
@@ -169,14 +176,14 @@ abstract class NoticeTransferCommands {
           new NoticeRequest.RestorePrivateState(notice.entity(), state.entity(), state.items()));
     }
     boolean changesState =
-        !saved.state().equals(ACCEPTED_STATE_NAME) && !saved.state().equals(notice.state().name());
+        notice.state() == NoticeStatus.ACCEPTED && !saved.state().equals(ACCEPTED_STATE_NAME);
     if (changesState) {
       requests.add(
           new NoticeRequest.ChangeState(
               notice.entity(),
               RequestEnumParser.parse(NoticeStatus.class, saved.state()),
               null,
-              TakeOffWords.PLANNED));
+              TakeOffWords.COPIED));
     }
     for (Reply reply : requests.stream().map(line::submit).toList()) {
       if (!reply.done()) {

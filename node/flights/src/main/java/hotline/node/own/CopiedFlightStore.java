@@ -86,6 +86,14 @@ public final class CopiedFlightStore {
         .map(codes -> codes.isEmpty() ? List.of() : List.of(codes.split(" ", -1)));
   }
 
+  /** Returns the flight that a copy replaces, or empty if it is not a copy. */
+  public Optional<EntityId> findFormer(EntityId copy) throws IOException {
+    return database.readFirst(
+        "SELECT former FROM copied_flight WHERE entity = ?",
+        row -> new EntityId(row.getBytes(1)),
+        (Object) copy.bytes());
+  }
+
   /** Returns the latest copy of a flight, or else the flight itself if it is on this line. */
   Optional<EntityId> findSuccessor(EntityId former) throws IOException {
     return database.readFirst(

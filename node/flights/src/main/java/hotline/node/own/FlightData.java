@@ -104,13 +104,13 @@ public enum FlightData {
           (store, flight) -> store.lives().exportOption(flight),
           (store, flight, value) -> store.lives().restoreOption(flight, value))),
 
-  /** When the flight has taken off, which is stored with {@link #TAKE_OFF}. */
+  /** Whether and when the flight has taken off, which is stored with {@link #TAKE_OFF}. */
   TAKE_OFF_TIME(
       List.of(),
       Lifetime.PERMANENT,
       Transfer.copied(
-          (store, flight) -> store.lives().exportTime(flight.entity()),
-          (store, flight, value) -> store.lives().restoreTime(flight.entity(), value))),
+          (store, flight) -> store.lives().exportReport(flight.entity()),
+          (store, flight, value) -> store.lives().restoreReport(flight.entity(), value))),
 
   /**
    * The changes in flight that the pilot or the record has yet to receive. The legs hold the rest.

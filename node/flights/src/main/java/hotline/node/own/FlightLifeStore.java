@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -52,8 +53,11 @@ public final class FlightLifeStore {
   /** An accepted option as it is exported. It says whether it belongs to the exported version. */
   private record ExportedOption(long takeOffUs, boolean waits, boolean current) {}
 
-  /** The time of a take-off as it is exported. */
-  private record ExportedTime(long atUs, long lat, long lng, boolean retracted) {}
+  /** A report about the take-off as it is exported. */
+  private record ExportedReport(Press press, boolean owesAmendment) {}
+
+  /** The time of a take-off as releases up to 0.10.0 have stored and exported it. */
+  private record ReleasedTime(long atUs, long lat, long lng, boolean retracted) {}
 
   private final NodeDatabase database;
   private final Map<EntityId, FlightLife> livesByFlight = new ConcurrentHashMap<>();
@@ -101,7 +105,7 @@ public final class FlightLifeStore {
               it ->
                   Map.entry(
                       new EntityId(it.getBytes(1)),
-                      new ExportedTime(
+                      new ReleasedTime(
                           it.getLong(2), it.getLong(3), it.getLong(4), it.getBoolean(5))))) {
         adopt(row.getKey(), row.getValue());
       }
@@ -122,7 +126,7 @@ public final class FlightLifeStore {
   }
 
   /** A time that is retracted beside an accepted option was retracted by that option. */
-  private void adopt(EntityId flight, ExportedTime time) throws IOException {
+  private void adopt(EntityId flight, ReleasedTime time) throws IOException {
     update(
         flight,
         life ->
@@ -191,22 +195,42 @@ public final class FlightLifeStore {
     update(copy.entity(), life -> life.after(press));
   }
 
-  Optional<String> exportTime(EntityId flight) {
-    ExportedTime time =
-        switch (of(flight).press()) {
-          case TookOff it ->
-              new ExportedTime(
-                  it.atUs(), it.origin().latNanodegrees(), it.origin().lngNanodegrees(), false);
-          case TimeUnknown _, Retracted _, DidNotTakeOff _ -> new ExportedTime(0, 0, 0, true);
-          case null, default -> null;
-        };
-    return Optional.ofNullable(time).map(ExportedValues::write);
+  Optional<String> exportReport(EntityId flight) {
+    FlightLife life = of(flight);
+    return Optional.ofNullable(life.press())
+        .filter(FlightLifeStore::isReport)
+        .map(press -> JSON.writeValueAsString(new ExportedReport(press, life.owesAmendment())));
   }
 
-  void restoreTime(EntityId copy, String value) throws IOException {
-    ExportedTime saved = ExportedValues.read(value, ExportedTime.class);
-    // The interval refuses a time that is out of range.
-    var _ = new TimeInterval(saved.atUs, saved.atUs + 1);
-    adopt(copy, saved);
+  private static boolean isReport(@Nullable Press press) {
+    return switch (press) {
+      case TookOff _, TimeUnknown _, Retracted _, DidNotTakeOff _ -> true;
+      case null, default -> false;
+    };
+  }
+
+  /** Restores a report, or throws an unchecked exception if it is invalid. */
+  void restoreReport(EntityId copy, String value) throws IOException {
+    if (!JSON.readTree(value).has("press")) {
+      ReleasedTime saved = ExportedValues.read(value, ReleasedTime.class);
+      requireInRange(saved.atUs);
+      adopt(copy, saved);
+      return;
+    }
+    ExportedReport saved = JSON.readValue(value, ExportedReport.class);
+    if (!isReport(saved.press) || (saved.press instanceof TookOff it && it.origin() == null)) {
+      throw new IllegalArgumentException("the value is not a report about a take-off");
+    }
+    requireInRange(saved.press instanceof TookOff it ? it.atUs() : saved.press.madeUs());
+    update(
+        copy,
+        life ->
+            saved.owesAmendment
+                ? life.after(saved.press)
+                : life.after(saved.press).after(new RealTimeDeclared()));
+  }
+
+  private static void requireInRange(long atUs) {
+    var _ = new TimeInterval(atUs, atUs + 1);
   }
 }

@@ -99,7 +99,8 @@ final class CarriedFlights {
   private Map<String, FlightViews.Notice> matchRecordedNotices(List<OpenFlight> batch) {
     Map<String, FlightViews.Notice> noticesById = new HashMap<>();
     Map<NoticeRequest.Declare, List<String>> noticeIds = new HashMap<>();
-    for (FlightViews.Notice notice : api.notices().notices(true)) {
+    List<FlightViews.Notice> notices = api.notices().notices(true);
+    for (FlightViews.Notice notice : notices) {
       if (notice.own()) {
         noticesById.put(notice.entity(), notice);
         noticeIds
@@ -108,8 +109,11 @@ final class CarriedFlights {
       }
     }
     Map<NoticeRequest.Declare, List<String>> flightIds = idsByDeclaration(flights);
-    Map<String, FlightViews.Notice> matched = new HashMap<>();
-    for (var pending : idsByDeclaration(batch).entrySet()) {
+    Map<String, FlightViews.Notice> matched =
+        OpenFlight.findAmendedCopies(notices, api.privateStates());
+    List<OpenFlight> unmatched =
+        batch.stream().filter(each -> !matched.containsKey(each.entity())).toList();
+    for (var pending : idsByDeclaration(unmatched).entrySet()) {
       NoticePairing.pair(
               flightIds.getOrDefault(pending.getKey(), List.of()),
               pending.getValue(),
@@ -171,7 +175,7 @@ final class CarriedFlights {
           submitted.add(flight);
           requests.add(
               new NoticeRequest.ChangeState(
-                  notice.entity(), flight.state(), null, TakeOffWords.PLANNED));
+                  notice.entity(), flight.state(), null, TakeOffWords.COPIED));
         } else {
           done.add(flight.code());
         }

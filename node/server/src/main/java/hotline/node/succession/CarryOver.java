@@ -2,6 +2,7 @@ package hotline.node.succession;
 
 import hotline.api.alarm.WarningKind;
 import hotline.api.input.FieldReader;
+import hotline.api.query.PrivateStateApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.ConformanceViews;
 import hotline.api.view.FlightViews;
@@ -11,7 +12,9 @@ import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -104,6 +107,24 @@ public record CarryOver(
               notice.broad().privateVolumes().stream()
                   .filter(each -> !each.start().isBefore(notice.volumes().getFirst().start()))
                   .toList()));
+    }
+
+    /**
+     * Returns the copies that have been amended, by their former ids. The node amends a flying copy
+     * by itself, so such a copy cannot be recognised by its declaration.
+     */
+    public static Map<String, FlightViews.Notice> findAmendedCopies(
+        List<FlightViews.Notice> notices, PrivateStateApi states) {
+      Map<String, FlightViews.Notice> copies = new HashMap<>();
+      for (FlightViews.Notice notice : notices) {
+        if (notice.own() && notice.version() > 1) {
+          states
+              .privateState(notice.entity())
+              .map(PrivateStateApi.PrivateState::former)
+              .ifPresent(former -> copies.put(former, notice));
+        }
+      }
+      return copies;
     }
 
     /**

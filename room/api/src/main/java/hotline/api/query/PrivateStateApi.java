@@ -21,10 +21,12 @@ public interface PrivateStateApi {
    * @param entity the flight's id on this line
    * @param legs the route with which a sortie is declared again; null for any other flight
    * @param lost the kinds of data that stayed behind when this flight was copied from another line
+   * @param former the id that the flight had on that line; null if it is not a copy
    */
   record PrivateState(
       String entity,
       NoticeRequest.@Nullable Route legs,
       List<PrivateItem> items,
-      List<String> lost) {}
+      List<String> lost,
+      @Nullable String former) {}
 }

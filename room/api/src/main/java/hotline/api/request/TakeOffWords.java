@@ -14,5 +14,11 @@ public final class TakeOffWords {
   /** The aircraft is still on the ground. */
   public static final String NOT_YET = "not-yet";
 
+  /**
+   * The flight was already flying on another line. Its report says nothing about the take-off, so
+   * the flight keeps its declared times and whatever its private state says.
+   */
+  public static final String COPIED = "copied";
+
   private TakeOffWords() {}
 }

@@ -162,8 +162,10 @@ public final class TakeOffReports {
       NoticeRequest.ChangeState request, Notice flight, FlightAirspace airspace) {
     String stated = Objects.requireNonNullElse(request.tookOff(), "").strip();
     FlightLife life = lives.lifeOf(flight.entity());
-    if (life.press() instanceof TookOff known
-        && ((stated.isEmpty() && known.isCertain()) || stated.equals(TakeOffWords.PLANNED))) {
+    if (stated.equals(TakeOffWords.COPIED)) {
+      return Optional.empty();
+    }
+    if (stated.isEmpty() && life.press() instanceof TookOff known && known.isCertain()) {
       return Optional.of(known);
     }
     if (stated.equals(TakeOffWords.NOT_YET)) {

@@ -54,7 +54,8 @@ public final class PrivateStateService implements PrivateStateApi {
                   flight.entity().hex(),
                   legsOf(flight),
                   copies.export(flight.versionRef()),
-                  copies.findLost(flight.entity()).orElse(List.of())));
+                  copies.findLost(flight.entity()).orElse(List.of()),
+                  copies.findFormer(flight.entity()).map(EntityId::hex).orElse(null)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the private data of a flight", e);
     }
