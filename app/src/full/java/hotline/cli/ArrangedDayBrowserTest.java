@@ -118,7 +118,10 @@ class ArrangedDayBrowserTest {
   private void propose(OfficerBrowser desk, Conflict conflict, String formSelector) {
     desk.navigateTo("/?view=map&select=" + ConflictText.selectionKey(conflict));
     desk.click(desk.locateAll(".side-moves a[href^='/arrange']"));
-    Locator form = desk.locateAll("main " + formSelector).first();
+    // The officer skips figures that the page says would be refused.
+    var usable =
+        new Locator.FilterOptions().setHasNotText(ENGLISH.text("arrangement.refused.contradicts"));
+    Locator form = desk.locateAll("main .pane").filter(usable).locator(formSelector).first();
     String method = form.locator("[name=separation]").inputValue();
     if (countsByForm.merge(method, 1, Integer::sum) == 1) {
       desk.screenshot("arranged-form-" + method);
@@ -128,6 +131,7 @@ class ArrangedDayBrowserTest {
     }
     desk.page().evaluate("sessionStorage.removeItem('hotline.pressed')");
     desk.click(form.locator("button"));
+    assertThat(desk.locateAll("#told.p2").allTextContents()).as("refusals").isEmpty();
   }
 
   private void agree(OfficerBrowser desk, LineApi api, Conflict conflict) {

@@ -146,6 +146,21 @@ class ArrangedFiguresScenesTest extends ArrangedScenes {
   }
 
   @Test
+  void formSaysThatItsLevelsContradictAnotherArrangementOfTheFlight() {
+    declareBoth(BLOCK.from(60), BLOCK.from(60));
+    arrange(levels("FL120", "FL130"));
+    orlan = declare(scene.south, block("ORLAN2", BLOCK.from(60)));
+
+    ArrangementDraft draft = draft();
+
+    assertThat(requireNonNull(draft.levelsNote()).key())
+        .isEqualTo("arrangement.refused.contradicts");
+    assertRefused(
+        levels(requireNonNull(draft.ownLevel()), requireNonNull(draft.otherLevel())),
+        "arrangement.refused.contradicts");
+  }
+
+  @Test
   void levelThatASortieCannotReachAfterAnEarlierArrangementIsRefused() {
     String legs =
         "%s [FL100-200, 300 kt, rate 500 ft/min] to %s".formatted(place(0, -50), place(0, 50));

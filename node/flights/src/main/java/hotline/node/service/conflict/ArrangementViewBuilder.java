@@ -22,7 +22,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the views of arrangements, and of the figures with which one can be proposed. */
@@ -95,10 +95,13 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
   /**
    * Builds the figures for the form.
    *
-   * @param breaksRoute tests an arrangement against the private route of a broad flight
+   * @param objections returns what this party's other plans say against an arrangement
    */
   ArrangementDraft toDraft(
-      PairState pair, ArrangementCheck check, boolean isBroad, Predicate<Arrangement> breaksRoute) {
+      PairState pair,
+      ArrangementCheck check,
+      boolean isBroad,
+      Function<Arrangement, Optional<Sentence>> objections) {
     AgreedLevels levelCheck = check.levels();
     // The figures are recorded, so they must not depend on where a broad flight really is.
     OptionalLong seenFeet =
@@ -120,10 +123,10 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
         isBroad,
         levels.isEmpty()
             ? Sentence.displayNameOf("arrangement.no-levels", levelCheck.findWhyNoneFit())
-            : noteOn(levels.get(), pair, check, breaksRoute),
+            : noteOn(levels.get(), pair, check, objections),
         times.isEmpty()
             ? Sentence.of("arrangement.no-times")
-            : noteOn(times.get(), pair, check, breaksRoute));
+            : noteOn(times.get(), pair, check, objections));
   }
 
   /** Returns what may still stand in the way of suggested figures, or null. */
@@ -131,10 +134,12 @@ record ArrangementViewBuilder(ViewContext context, ArrangementWatch watch) {
       Arrangement.Method method,
       PairState pair,
       ArrangementCheck check,
-      Predicate<Arrangement> breaksRoute) {
+      Function<Arrangement, Optional<Sentence>> objections) {
     Arrangement.Region region = check.findRegionFor(method).orElseThrow();
-    if (breaksRoute.test(new Arrangement(pair.own(), pair.other(), region, method))) {
-      return Sentence.of("arrangement.broad.route");
+    Optional<Sentence> objection =
+        objections.apply(new Arrangement(pair.own(), pair.other(), region, method));
+    if (objection.isPresent()) {
+      return objection.get();
     }
     return method instanceof Arrangement.Vertical levels
             && !check.levels().isCertainForOther(region, levels)

@@ -14,6 +14,7 @@ import hotline.api.view.ConflictState;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
+import hotline.line.message.Arrangement;
 import hotline.line.notice.Notice;
 import hotline.line.planning.Conflict;
 import hotline.line.terms.Terms;
@@ -34,6 +35,7 @@ import hotline.record.statement.StatementId;
 import hotline.safetynet.danger.DangerRegister;
 import hotline.safetynet.flight.BindingArrangements;
 import hotline.safetynet.picture.TrafficPicture;
+import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -117,11 +119,19 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
       return arrangements
           .checkOf(pair)
           .map(check ->
-              arrangementViews.toDraft(
-                  pair, check, isBroad, it -> arrangements.breaksRoute(pair, it)));
+              arrangementViews.toDraft(pair, check, isBroad, it -> findObjection(pair, it)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the volumes of a flight", e);
     }
+  }
+
+  private Optional<Sentence> findObjection(PairState pair, Arrangement draft) {
+    if (arrangements.contradictsEarlierOne(pair, draft, Long.MAX_VALUE)) {
+      return Optional.of(Sentence.of("arrangement.refused.contradicts"));
+    }
+    return arrangements.breaksRoute(pair, draft)
+        ? Optional.of(Sentence.of("arrangement.broad.route"))
+        : Optional.empty();
   }
 
   @Override
