@@ -32,7 +32,6 @@
   </div>
 @endif
 @if(outlook.levels().size() > 1)@template.board.strip(page, selected, ChoiceStrip.partsOf(outlook.levels(), move), false)@endif
-@for(var why : selected.explainLevels().stream().toList())<p class="note" id="no-level">${page.localise(why)}</p>@endfor
 @if(!selected.hasStarted())@template.board.strip(page, selected, selected.timeParts(), true)@endif
 @if(selected.hasChoice() || !outlook.cautions().isEmpty())
   <div class="chosen-move" id="chosen" data-move="${selected.hasChoice() ? move.feet() + ":" + move.seconds() : null}">

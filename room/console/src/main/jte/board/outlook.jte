@@ -2,6 +2,7 @@
 @import hotline.api.query.OutlookApi.Finding
 @param hotline.console.page.PageContext page
 @param hotline.console.board.SelectedFlight selected
+@param boolean offersLevels = false
 !{var outlook = selected.outlook();}
 !{var profile = selected.profile();}
 <div class="outlook" id="outlook">
@@ -43,6 +44,9 @@
         <li data-key="none"><b>${page.word("board.finding", Finding.NO_KNOWN_CONFLICT)}</b></li>
       @elseif(!outlook.chosen().isComplete())
         <li data-key="doubts"><b class="conflict-number unknown">?</b><p>@for(var doubt : outlook.doubts()) ${page.localise(doubt)}@endfor</p></li>
+      @endif
+      @if(offersLevels)
+        @for(var why : selected.explainLevels().stream().toList())<li class="note" id="no-level" data-key="no-level">${page.localise(why)}</li>@endfor
       @endif
     </ol>
     @for(var map : selected.map().stream().toList())${map.pane()}@endfor

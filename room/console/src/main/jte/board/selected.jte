@@ -44,7 +44,7 @@
       <p class="chosen-move" id="departure"><span>${takeOff.stage() == TakeOffStage.WAITING ? page.text("take-off.waiting.why", takeOff.planned()) : page.text("board.overdue")}</span></p>
     @endif
     @if(takeOff == null || (!isChange && !selected.hasStarted()))
-      @template.board.outlook(page, selected)
+      @template.board.outlook(page, selected, offersLevels = true)
       @template.board.choice(page, selected)
     @endif
   @endfor
