@@ -166,6 +166,11 @@ class TakeOffScenesTest extends LateRouteScenes {
     assertThat(own(flight).state()).isEqualTo(NoticeStatus.ACTIVATED);
     assertThat(scene.north.api().guidance().pilotInstructions().getFirst().phrase().toString())
         .isEqualTo("RLF21, depart at 0000, maintain flight level 170");
+
+    // A pilot who has not been told before the take-off can only meet the time of arrival.
+    scene.playUntil(90);
+    assertThat(scene.north.api().guidance().pilotInstructions().getFirst().phrase().toString())
+        .isEqualTo("RLF21, maintain flight level 170, adjust speed to arrive at 0008");
   }
 
   @Test

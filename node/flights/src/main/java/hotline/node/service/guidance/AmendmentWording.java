@@ -142,9 +142,15 @@ final class AmendmentWording {
    *
    * @param earlier the earlier versions, newest first
    * @param amendedInFlight when the flight was amended, or null if it was on the ground
+   * @param isUnderWay whether the aircraft has left and the start has passed, so that only the end
+   *     can still be met
    */
   static Instruction describe(
-      Version now, List<Version> earlier, @Nullable Instant amendedInFlight, SpokenPlaces places) {
+      Version now,
+      List<Version> earlier,
+      @Nullable Instant amendedInFlight,
+      boolean isUnderWay,
+      SpokenPlaces places) {
     boolean isAirborne = amendedInFlight != null;
     Instant from = amendedInFlight == null ? Instant.MIN : amendedInFlight.plus(READING_TIME);
     List<Sentence> written = new ArrayList<>();
@@ -168,9 +174,10 @@ final class AmendmentWording {
     }
     List<Sentence> spoken = new ArrayList<>();
     boolean startsAnew = earlier.stream().anyMatch(each -> differ(each.start(), now.start()));
+    boolean isStartAhead = !isUnderWay && now.start().isAfter(from);
     if (startsAnew) {
       written.add(Sentence.of("pilot.start", now.start()));
-      if (now.start().isAfter(from)) {
+      if (isStartAhead) {
         spoken.add(
             now.isRoute()
                 ? Sentence.of("say.plan.depart", nearestMinute(now.start()))
@@ -190,7 +197,7 @@ final class AmendmentWording {
       written.add(Sentence.of("pilot.route"));
       spoken.add(speakPlace(now, from, places));
     }
-    if (endsAnew || (startsAnew && !now.start().isAfter(from))) {
+    if (endsAnew || (startsAnew && !isStartAhead)) {
       spoken.add(
           now.isRoute()
               ? Sentence.of("say.plan.arrive", nearestMinute(now.end()))

@@ -12,6 +12,7 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
+import hotline.flight.FlightAirspace;
 import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -59,7 +60,13 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   private static final String CHANGE_ID_INFIX = ".change-";
   private static final int CACHED_RESULTS_MAX = 20_000;
 
-  private record Amendments(NoticeRef current, long knownVersion, boolean isAirborne) {}
+  /**
+   * How long a start is still read out. <i>Ready</i> activates a flight before its pilot is told.
+   */
+  private static final long START_SPOKEN_US = 60_000_000;
+
+  private record Amendments(
+      NoticeRef current, long knownVersion, boolean isAirborne, boolean isUnderWay) {}
 
   private record FlightAndKeepOut(
       NoticeRef flight, KeepOutObstacle keepOut, AgreedMinima minima, long localShiftCount) {}
@@ -177,7 +184,8 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                           new Amendments(
                               flight.versionRef(),
                               untold.knownVersion(),
-                              wasAmendedInFlight(flight)),
+                              wasAmendedInFlight(flight),
+                              isUnderWay(flight, nowUs)),
                           this::describe);
                   if (!words.written().isEmpty()) {
                     instructions.add(toInstruction(flight, words, null, untold.planned()));
@@ -262,6 +270,15 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
   private boolean wasAmendedInFlight(Notice flight) {
     return notices.lives().phaseOf(flight).mayHaveLeft()
         && notices.lives().lifeOf(flight.entity()).departureVersion() != flight.version();
+  }
+
+  private boolean isUnderWay(Notice flight, long nowUs) {
+    if (!notices.lives().phaseOf(flight).mayHaveLeft()) {
+      return false;
+    }
+    FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
+    return !airspace.declared().isEmpty()
+        && notices.lives().plannedUs(flight, airspace) + START_SPOKEN_US < nowUs;
   }
 
   private void addKeepOutInstructions(
@@ -359,6 +376,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
         amendments.isAirborne()
             ? findLive(current.entity()).map(it -> Micros.toInstant(it.saidUs())).orElse(null)
             : null,
+        amendments.isUnderWay(),
         spokenPlaces());
   }
 

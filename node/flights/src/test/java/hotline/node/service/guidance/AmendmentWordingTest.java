@@ -34,6 +34,7 @@ class AmendmentWordingTest {
                     area(low, high, 0, 60),
                     List.of(area(oldLow, oldHigh, 0, 60)),
                     isAirborne ? Instant.EPOCH : null,
+                    false,
                     PLACES)
                 .written()
                 .toString())
@@ -44,7 +45,7 @@ class AmendmentWordingTest {
   void newEndIsGivenWithTheNewStart() {
     assertThat(
             AmendmentWording.describe(
-                    area(100, 120, 10, 30), List.of(area(100, 120, 0, 60)), null, PLACES)
+                    area(100, 120, 10, 30), List.of(area(100, 120, 0, 60)), null, false, PLACES)
                 .spoken()
                 .toString())
         .isEqualTo("do not enter the area before 0010, leave the area by 0030");
@@ -54,7 +55,11 @@ class AmendmentWordingTest {
   void plannedMoveIsSpelledOutWithoutUrgency() {
     assertThat(
             AmendmentWording.describe(
-                    area(210, 210, 0, 60), List.of(area(200, 200, 0, 60)), Instant.EPOCH, PLACES)
+                    area(210, 210, 0, 60),
+                    List.of(area(200, 200, 0, 60)),
+                    Instant.EPOCH,
+                    false,
+                    PLACES)
                 .spoken())
         .hasToString("climb to flight level 210");
     assertThat(AmendmentWording.speak("GND", "5000 ft AMSL"))
