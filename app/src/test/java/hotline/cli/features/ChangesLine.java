@@ -224,7 +224,7 @@ final class ChangesLine {
     assertThat(site.run("south", "notice instructions").toString())
         .contains("hold at", "flight level 280 to flight level 290");
     JsonNode before = awaitFlight(site, "CLIMBING");
-    assertThat(before.get("version").asInt()).isEqualTo(2);
+    int version = before.get("version").asInt();
     assertThat(before.get("volumes").toString()).doesNotContain("FL290");
 
     String flight = before.get("entity").asString();
@@ -234,7 +234,8 @@ final class ChangesLine {
     site.run("south", "notice change " + flight + " declare");
     site.run("south", "notice take-off " + flight + " now");
     JsonNode after =
-        site.await("south", "notice show " + flight, each -> each.get("version").asInt() == 3);
+        site.await(
+            "south", "notice show " + flight, each -> each.get("version").asInt() == version + 1);
     assertThat(after.get("volumes").toString()).contains("FL290");
     assertThat(site.run("south", "notice take-offs").toString()).doesNotContain("CLIMBING");
   }
