@@ -217,7 +217,7 @@ public final class FlightViews {
    * @param onlyOursOnGround whether the other party's flight is active, and this party's has not
    *     left
    * @param justAccepted whether an officer of this party has just made a change in flight whose
-   *     answer named this conflict
+   *     answer showed this conflict in full
    */
   public record Conflict(
       String reference,

@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Holds the conflicts that an officer has just accepted, by making a change in flight whose answer
- * named them. They need no sound when the nodes find them a moment later. An acceptance is for two
- * exact versions, and is not stored. This class is thread-safe.
+ * showed them in full. They need no sound when the nodes find them a moment later. An acceptance is
+ * for two exact versions, and is not stored. This class is thread-safe.
  */
 public final class AcceptedConflicts {
   /** How long an acceptance counts. A conflict that is found later may no longer be as shown. */

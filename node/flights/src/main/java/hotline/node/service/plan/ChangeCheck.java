@@ -64,7 +64,6 @@ final class ChangeCheck {
   ChangeCheck(TrafficSurvey.Factory node, Notice notice) {
     this.node = node;
     flight = MovableFlight.load(notice, node);
-
     terms = node.terms();
   }
 
@@ -130,16 +129,11 @@ final class ChangeCheck {
         traffic.compare(
             present, 0, it -> it.kind().isObstacle() && it.ownTiming().equals(present.timing()));
     KnownTraffic.Comparison after = traffic.compare(route, 0, each -> each.kind() != Kind.INTENDED);
-    Map<KnownTraffic.Source, Double> sharesBefore = separationSharesOf(unchanged);
-    Map<KnownTraffic.Source, Double> muchCloser = separationSharesOf(after);
-    muchCloser
-        .entrySet()
-        .removeIf(
-            it -> !Minima.isMuchCloser(it.getValue(), sharesBefore.getOrDefault(it.getKey(), 1.0)));
+    Set<KnownTraffic.Source> muchCloser = findMuchCloser(unchanged, after);
     List<Contact> before =
         unchanged
             .contactsAfter(0)
-            .filter(it -> !muchCloser.containsKey(it.finding().source()))
+            .filter(it -> !muchCloser.contains(it.finding().source()))
             .filter(it ->
                 it.finding().source().notice() == null
                     || !unarranged.contains(it.finding().source().flight().entity()))
@@ -164,6 +158,17 @@ final class ChangeCheck {
         unexamined.flights(),
         node.traffic().describe(unexamined),
         blocksConflict);
+  }
+
+  /** Returns the flights and keep-outs that a change brings much closer. */
+  private static Set<KnownTraffic.Source> findMuchCloser(
+      KnownTraffic.Comparison unchanged, KnownTraffic.Comparison changed) {
+    Map<KnownTraffic.Source, Double> sharesBefore = separationSharesOf(unchanged);
+    return separationSharesOf(changed).entrySet().stream()
+        .filter(
+            it -> Minima.isMuchCloser(it.getValue(), sharesBefore.getOrDefault(it.getKey(), 1.0)))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** Returns the least separation from each flight or keep-out, as a share of the minima. */
