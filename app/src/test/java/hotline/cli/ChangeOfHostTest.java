@@ -180,6 +180,36 @@ class ChangeOfHostTest {
         .contains("[FL230, stay 40 min, radius 10 NM] to 46.84 N 6.91 E [FL230, land]");
   }
 
+  @Test
+  @LongTest
+  void flightThatLeftLateWithoutAHostIsDeclaredOnceAtItsRealTime() throws IOException {
+    Instant planned = start.minusSeconds(1_800);
+    line.run(
+        "south",
+        "notice declare --category transit --label S1 --start " + planned + " --route",
+        singleArgument("46.84 N 6.91 E [take off, 100 kt] to 46.85 N 9.53 E [FL220, land]"));
+    line.await("south", "the sortie", api -> ownFlight(api).isPresent());
+    FlightViews.Notice flight = ownFlight(line.api("south")).orElseThrow();
+    awaitAllEntriesConfirmed();
+    line.stop("north");
+    line.run("south", "notice activate --took-off " + planned.plusSeconds(600), flight.reference());
+
+    String terms = switchSouth();
+    line.start("south");
+    switchEast(terms);
+    line.start("east");
+    line.sign(terms, "east");
+    line.await(
+        "south", "the amendment", api -> ownFlight(api).filter(it -> it.version() > 1).isPresent());
+    line.await("south", "all flights", _ -> line.warnings("south", "former-flights").isEmpty());
+
+    FlightViews.Notice copy = ownFlight(line.api("south")).orElseThrow();
+    assertThat(line.api("south").notices().notices(true)).hasSize(1);
+    assertThat(copy.state()).isEqualTo(NoticeStatus.ACTIVATED);
+    assertThat(copy.volumes().getFirst().start())
+        .isEqualTo(flight.volumes().getFirst().start().plusSeconds(600));
+  }
+
   private static boolean hasTakenOff(LineApi api) {
     return ownFlight(api).map(FlightViews.Notice::broad).map(each -> each.tookOff()).isPresent();
   }
