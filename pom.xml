@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>hotline</groupId>
   <artifactId>hotline</artifactId>
-  <version>0.11.0-SNAPSHOT</version>
+  <version>0.12.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hotline</name>
   <description>A deconfliction line for organisations that share airspace but do not trust each other.</description>

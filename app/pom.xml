@@ -5,7 +5,7 @@
   <parent>
     <groupId>hotline</groupId>
     <artifactId>hotline</artifactId>
-    <version>0.11.0-SNAPSHOT</version>
+    <version>0.12.0-SNAPSHOT</version>
   </parent>
   <artifactId>hotline-app</artifactId>
   <description>Assembles the program that is shipped, and tests it as a whole.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>hotline</groupId>
     <artifactId>hotline</artifactId>
-    <version>0.11.0-SNAPSHOT</version>
+    <version>0.12.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>hotline-exchange</artifactId>
