@@ -30,7 +30,7 @@ class ReleasedClassesTest {
         released.put(line, apiLines);
       }
     }
-    assertThat(released).hasSize(331);
+    assertThat(released).hasSize(326);
     List<String> broken = new ArrayList<>();
     released.forEach((name, before) -> broken.addAll(findIncompatibilities(name, before)));
     assertThat(broken).hasSameElementsAs(Released.intendedRemovals("class"));

@@ -35,7 +35,7 @@ class ReleasedCommandsTest {
             .filter(text -> !text.isEmpty())
             .map(HelpText::parse)
             .toList();
-    assertThat(released).hasSize(313);
+    assertThat(released).hasSize(317);
     assertThat(released.stream().flatMap(each -> each.findIncompatibilities(CURRENT).stream()))
         .hasSameElementsAs(Released.intendedRemovals("command"));
   }

@@ -114,7 +114,7 @@ final class ChangesLine {
     String conflict = awaitExactConflicts("south", 1).at("/0/reference").asString();
     awaitExactConflicts("east", 1);
     site.run("south", "arrangement propose " + conflict + " levels FL160 FL150");
-    site.run("east", "arrangement agree " + awaitProposal("east"));
+    site.run("east", "arrangement agree " + awaitProposal(site, "east"));
 
     String proposed = "'32 N 7 E' --floor FL130 --ceiling FL180";
     declareArea("east", proposed, day + "T12:00Z", 60);
@@ -129,7 +129,7 @@ final class ChangesLine {
             .get("reference")
             .asString();
     site.run("east", "arrangement propose " + conflict + " words 'East stays north of 32 N.'");
-    awaitProposal("south");
+    awaitProposal(site, "south");
   }
 
   private void takeOff() throws IOException {
@@ -253,7 +253,7 @@ final class ChangesLine {
   }
 
   private void assertArrangementsContinue() throws IOException {
-    site.run("south", "arrangement agree " + awaitProposal("south"));
+    site.run("south", "arrangement agree " + awaitProposal(site, "south"));
     for (String party : List.of("south", "east")) {
       site.await(
           party,
@@ -303,7 +303,7 @@ final class ChangesLine {
   }
 
   /** Waits until a party lists an open proposal, and returns its id. */
-  private String awaitProposal(String party) throws IOException {
+  static String awaitProposal(LineSite site, String party) throws IOException {
     return findOpenProposals(
             site.await(party, "arrangement list", all -> !findOpenProposals(all).isEmpty()))
         .getFirst();

@@ -14,6 +14,7 @@ enum FixtureLine {
   RULES_4(Rules4Line::write, Rules4Line::assertOpensWhole),
   URGENT_PROFILE(UrgentProfileLine::write, UrgentProfileLine::assertOpensWhole),
   SHARING(SharingWriter::write, SharingCheck::assertOpensWhole),
+  FACTS(FactsLine::write, FactsLine::assertOpensWhole),
   FOLDERS(EveryFeatureWriter::write, EveryFeatureCheck::assertOpensWhole),
   CHANGES(ChangesLine::write, ChangesLine::assertOpensWhole),
   TRAFFIC(TrafficLine::write, TrafficLine::assertOpensWhole);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
 import hotline.testkit.Released;
+import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
@@ -122,15 +124,39 @@ class ReleasedFeaturesTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = "V0_10_0")
-  void takeOffsChangesAndArrangementsOpenWhole(Released release, @TempDir Path folder)
-      throws Exception {
+  @CsvSource({"V0_10_0, 4", "V0_11_0, 5"})
+  void takeOffsChangesAndArrangementsOpenWhole(
+      Released release, int bundleVersion, @TempDir Path folder) throws Exception {
     release.unpackZip("changes.zip", folder);
-    try (FileSystem bundle = FileSystems.newFileSystem(folder.resolve("incident.zip"))) {
-      assertThat(Files.readString(bundle.getPath("BUNDLE"))).startsWith("hotline/4 ");
-    }
+    assertBundleHasVersion(folder, bundleVersion);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
       ChangesLine.assertOpensWhole(site);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "V0_11_0")
+  void factsQueuedChangesAndRenewalsOpenWhole(Released release, @TempDir Path folder)
+      throws Exception {
+    release.unpackZip("facts.zip", folder);
+    assertBundleHasVersion(folder, 5);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      FactsLine.assertOpensWhole(site);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "V0_11_0")
+  void recoveryCopyRestoresTheFlights(Released release, @TempDir Path folder) throws Exception {
+    release.unpackZip("facts.zip", folder);
+    try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
+      FactsLine.assertRecoversFromCopy(site);
+    }
+  }
+
+  private static void assertBundleHasVersion(Path folder, int version) throws IOException {
+    try (FileSystem bundle = FileSystems.newFileSystem(folder.resolve("incident.zip"))) {
+      assertThat(Files.readString(bundle.getPath("BUNDLE"))).startsWith("hotline/" + version + " ");
     }
   }
 

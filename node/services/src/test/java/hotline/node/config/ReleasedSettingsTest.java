@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @GateTest
 class ReleasedSettingsTest {
   @ParameterizedTest
-  @EnumSource(to = "V0_9_0")
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_10_0")
   void everyReleasedKeyStillHasAnEffect(Released release) throws IOException {
     for (String name : new String[] {"host.toml", "follower.toml"}) {
       String tomlText = release.readText(name);
@@ -34,7 +34,7 @@ class ReleasedSettingsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(to = "V0_9_0")
+  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "V0_10_0")
   void defaultsMatchThoseOfEachRelease(Released release) throws IOException {
     assertThat(parseConfig(release.readText("defaults.toml")))
         .isEqualTo(parseConfig("party = 'north'"))
@@ -50,7 +50,11 @@ class ReleasedSettingsTest {
       NodeConfigFile file = NodeConfigFile.parse(tomlText);
       Path data = Path.of("x");
       return Optional.of(
-          List.of(file.toNodeConfig(data), file.baseMapFile(data), file.hasAdminPage()));
+          List.of(
+              file.toNodeConfig(data),
+              file.baseMapFile(data),
+              file.hasAdminPage(),
+              file.allowsPlainPeers()));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
