@@ -5,12 +5,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -23,7 +19,7 @@ import java.util.stream.Stream;
 final class TestSummary {
   private static final Pattern TEST_CASE_PATTERN =
       Pattern.compile(
-          "<testcase name=\"(\\w*)[^\"]*\" classname=\"([\\w.]+)[^\"]*\" time=\"([0-9.]+)\""
+          "<testcase name=\"(\\w*)[^\"]*\" classname=\"([\\w.]+)[^\"]*\" time=\"[0-9.]+\""
               + "(?:>\\s*<(failure|error|skipped))?");
 
   /** Matches a source file some of whose tests belong only to the long suite. */
@@ -32,8 +28,8 @@ final class TestSummary {
 
   private final List<Path> modules;
   private final Set<String> ranTests = new TreeSet<>();
-  private final Map<String, Double> secondsByClass = new TreeMap<>();
   private final Set<String> failedTests = new TreeSet<>();
+  private final RunTimes times = new RunTimes();
   private int passedCount;
 
   /** Reads the reports that have been written since the given instant. */
@@ -44,7 +40,9 @@ final class TestSummary {
       try (Stream<Path> files = Files.isDirectory(folder) ? Files.walk(folder) : Stream.empty()) {
         for (Path file : files.filter(each -> each.toString().endsWith(".xml")).toList()) {
           if (!Files.getLastModifiedTime(file).toInstant().isBefore(since)) {
-            TEST_CASE_PATTERN.matcher(Files.readString(file)).results().forEach(this::add);
+            String report = Files.readString(file);
+            TEST_CASE_PATTERN.matcher(report).results().forEach(this::add);
+            times.addReport(folder.relativize(file), report);
           }
         }
       }
@@ -56,19 +54,19 @@ final class TestSummary {
    * at which the run started and, after the whole gate, the word {@code whole}.
    */
   public static void main(String[] arguments) throws IOException {
-    var summary =
-        new TestSummary(ProjectRoot.modulesOf(ProjectRoot.path()), Instant.parse(arguments[0]));
+    Instant since = Instant.parse(arguments[0]);
+    var summary = new TestSummary(ProjectRoot.modulesOf(ProjectRoot.path()), since);
+    summary.times.finish(ProjectRoot.path().resolve("target"), since, System.out);
     System.exit(summary.print(List.of(arguments).contains("whole"), System.out) ? 0 : 1);
   }
 
   private void add(MatchResult testCase) {
     String name = testCase.group(2) + "#" + testCase.group(1);
     ranTests.add(name);
-    secondsByClass.merge(testCase.group(2), Double.valueOf(testCase.group(3)), Double::sum);
-    if (testCase.group(4) == null) {
+    if (testCase.group(3) == null) {
       passedCount++;
     } else {
-      failedTests.add(name + " (" + testCase.group(4) + ")");
+      failedTests.add(name + " (" + testCase.group(3) + ")");
     }
   }
 
@@ -82,11 +80,6 @@ final class TestSummary {
         omittedTests(module, true).forEach(test -> problems.add(test + " (did not run)"));
       }
     }
-    out.println("Slowest test classes:");
-    secondsByClass.entrySet().stream()
-        .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-        .limit(10)
-        .forEach(type -> out.printf(Locale.ROOT, "%7.1f s  %s%n", type.getValue(), type.getKey()));
     out.println("Tests left out: " + omittedCount + ". Run .ci/run and .ci/long for all.");
     problems.forEach(problem -> out.println("FAILED " + problem));
     out.println(passedCount + " passed, " + problems.size() + " failed");
