@@ -72,6 +72,9 @@ public final class Genesis {
   private final List<Founder> founders;
   private final byte[] nonce;
 
+  /** The id, once it has been computed. Every poll of the host and every summary needs it. */
+  private transient volatile @Nullable LineId cachedLineId;
+
   /** Creates the genesis of a line that starts under the newest rules version. */
   public Genesis(String name, List<Founder> founders, byte[] nonce) {
     this(RulesVersion.NEWEST, name, founders, nonce);
@@ -166,7 +169,12 @@ public final class Genesis {
 
   /** Returns the line id, which is the SHA-256 hash of the encoded genesis. */
   public LineId lineId() {
-    return new LineId(Merkle.plain(encoded().encode()));
+    LineId id = cachedLineId;
+    if (id == null) {
+      id = new LineId(Merkle.plain(encoded().encode()));
+      cachedLineId = id;
+    }
+    return id;
   }
 
   /**
