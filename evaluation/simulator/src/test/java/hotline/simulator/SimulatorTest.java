@@ -36,20 +36,16 @@ class SimulatorTest {
 
   @GateTest
   @Test
-  void shortRunPassesAndIsDeterministic() {
+  void shortRunPassesAndItsSeedDeterminesItsTrace() {
     SeedRun.Result firstRun = runWithShortFaultPhase(7);
     SeedRun.Result secondRun = runWithShortFaultPhase(7);
     assertThat(firstRun.violations()).isEmpty();
     assertThat(secondRun.traceDigest()).hasSize(64).isEqualTo(firstRun.traceDigest());
     assertThat(secondRun.entryCount()).isEqualTo(firstRun.entryCount()).isGreaterThan(20);
-  }
 
-  @GateTest
-  @Test
-  void differentSeedsHaveDifferentDigests() {
     SeedRun.Result other = runWithShortFaultPhase(8);
     assertThat(other.violations()).isEmpty();
-    assertThat(other.traceDigest()).isNotEqualTo(runWithShortFaultPhase(7).traceDigest());
+    assertThat(other.traceDigest()).isNotEqualTo(firstRun.traceDigest());
   }
 
   /**
