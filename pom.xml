@@ -446,6 +446,15 @@
         </plugins>
       </build>
     </profile>
+    <!-- The scripts in .ci leave this file in each module that has a test of the stage. -->
+    <profile>
+      <id>no-tests</id>
+      <activation>
+        <property><name>hotline.step</name></property>
+        <file><missing>${basedir}/target/has-${hotline.step}-tests</missing></file>
+      </activation>
+      <properties><skipTests>true</skipTests></properties>
+    </profile>
     <!-- Reports in target/site/jacoco. They decide nothing, and counting slows the tests. -->
     <profile>
       <id>coverage</id>

@@ -14,30 +14,64 @@ export TAKY_BIN ZCBOR_BIN
 started=$(date -u +%Y-%m-%dT%H:%M:%SZ)
 status=0
 
+# step NAME COMMAND...: runs a command, and appends its start and its duration to the times of the run.
+step() (
+  name=$1 start=$(date -u +%Y-%m-%dT%H:%M:%SZ) start_s=$(date +%s) result=0
+  shift
+  echo "ci: $name"
+  "$@" || result=$?
+  mkdir -p target
+  printf '%s\t%s\t%s\n' "$start" $(($(date +%s) - start_s)) "$name" >>target/steps.tsv
+  exit $result
+)
+
 # build MAVEN-ARGUMENT...: builds the jars and all tests.
 build() {
   mvn -B package -Pfull -DskipTests "$@"
 }
 
-# run_stage STAGE MAVEN-ARGUMENT...: runs a stage of a suite. A failure sets $status, and ends nothing.
-run_stage() {
-  stage=$1
-  shift
-  echo "ci: running the $stage tests"
-  # Jazzer only replays its stored inputs. Its hooks would slow all other tests threefold.
-  mvn -B -q -T1 --fail-at-end package -Pfull -Dcompiled -Denforcer.skip -Dmaven.test.failure.ignore \
-    -Dhotline.stage="$stage" -Dtest.reports="$stage" -Djazzer.hooks=false -Dsurefire.timeout=10800 "$@" ||
-    status=1
+# modules_with PATTERN: prints the modules in which a line of a test matches a regular expression.
+modules_with() {
+  for module in $(bin/modules); do
+    ! grep -rqsE --include='*.java' --exclude-dir=main "$1" "$module/src" || echo "$module"
+  done
 }
 
-# run_suite SUITE MAVEN-ARGUMENT...: runs the simulated tests on all cores, and then the others one at a time.
+# run_tests NAME MODULES MAVEN-ARGUMENT...: runs tests of the built modules. The profile "no-tests"
+# starts no JVM for the other modules, which Maven must still visit to resolve the class paths.
+run_tests() {
+  name=$1
+  for module in $(bin/modules); do
+    rm -f "$module/target/has-$name-tests"
+  done
+  for module in $2; do
+    [ ! -d "$module/target" ] || touch "$module/target/has-$name-tests"
+  done
+  shift 2
+  # Jazzer only replays its stored inputs. Its hooks would slow all other tests threefold.
+  step "$name tests" nice -n "${niceness:-0}" mvn -B -q -T1 --fail-at-end -Pfull -Dcompiled -Denforcer.skip \
+    -Dexec.skip -Dmaven.resources.skip -Dmaven.test.failure.ignore -Dhotline.step="$name" -Dtest.reports="$name" \
+    -Djazzer.hooks=false -Dsurefire.timeout=10800 "$@"
+}
+
+# run_simulated NAME MODULES MAVEN-ARGUMENT...: runs the simulated tests on all cores.
+run_simulated() {
+  # Less inlining makes the optimising compiler cheaper, which matters when all cores are busy.
+  run_tests "$@" -Dhotline.stage=simulated -Dtest.forks=1C \
+    -Dtest.jit='-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5'
+}
+
+# run_real_time MAVEN-ARGUMENT...: runs the real-time tests, one at a time.
+run_real_time() {
+  run_tests real-time "$(modules_with '^ *@(RealTime|InBrowser)')" package -Dhotline.stage=real-time -Dtest.forks=1 "$@"
+}
+
+# run_suite SUITE MAVEN-ARGUMENT...: runs both stages of a suite. A failure sets $status, and ends nothing.
 run_suite() {
   suite=$1
   shift
-  # Less inlining makes the optimising compiler cheaper, which matters when all cores are busy.
-  run_stage simulated -Dhotline.suite="$suite" -Dtest.forks=1C "$@" \
-    -Dtest.jit='-XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5 -XX:LoopOptsCount=5'
-  run_stage real-time -Dhotline.suite="$suite" -Dtest.forks=1 "$@"
+  run_simulated simulated "$(bin/modules)" package -Dhotline.suite="$suite" "$@" || status=1
+  run_real_time -Dhotline.suite="$suite" "$@" || status=1
 }
 
 # finish [whole]: prints the summary of all tests, and exits with the verdict.

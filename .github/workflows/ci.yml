@@ -37,6 +37,11 @@ jobs:
           cache: maven
       - run: .ci/run
       - uses: actions/upload-artifact@v4
+        if: always()
+        with:
+          name: times
+          path: target/times.tsv
+      - uses: actions/upload-artifact@v4
         if: failure()
         with:
           name: test-reports
