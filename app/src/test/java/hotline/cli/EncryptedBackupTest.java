@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.bouncycastle.openpgp.PGPException;
@@ -92,6 +94,17 @@ class EncryptedBackupTest {
       }
     }
     assertRestores(file, "--secret-key", path("second.sec"));
+  }
+
+  @Test
+  void secretKeyWithAKyberSubkeyIsReferredToGnuPg() throws Exception {
+    writeKey("key");
+    Path file = Path.of(backUp("--encrypt-to", path("key.pub")).get("file").asString());
+    // GnuPG 2.5 exports such a subkey as a packet of version 5 with the algorithm 8.
+    byte[] subkey =
+        HexFormat.of().parseHex("c70c" + "05" + "00000000" + "08" + "00000001" + "0000");
+    Files.write(path("key.sec"), subkey, StandardOpenOption.APPEND);
+    assertRefused(file, "Kyber subkey, open a backup with gpg", "--secret-key", path("key.sec"));
   }
 
   @Test

@@ -47,15 +47,17 @@ class RestoredAccessTest {
   private String oldApiToken;
   private String namedToken;
   private String layerPath;
+  private String text;
 
   @BeforeEach
-  void restoreSouth() throws Exception {
+  void loseSouthAfterABackup() throws Exception {
     line = new TwoPartyLine(temp).startBothNodes().agreeOnFirstTerms();
     south = line.southData;
     origin = TwoPartyLine.apiAddress(south);
     Path password = Files.writeString(temp.resolve("password"), PASSWORD);
     runSuccessfully(
         "officer add anna --role supervisor --data", south, "--password-file", password);
+    runSuccessfully("officer add dora --role officer --data", south, "--password-file", password);
     namedToken =
         runForJson(south, "token create all --scope read,declare,urgent").get("secret").asString();
     layerPath =
@@ -66,12 +68,26 @@ class RestoredAccessTest {
         south,
         "notice declare --category transit --radius 5NM --floor FL310 --ceiling FL330",
         "--start +10 --end +40 --at zurich --label " + LABEL);
-    String text = submit(south, "message send text " + TEXT);
+    submit(
+        line.northData,
+        "notice declare --category transit --radius 5NM --floor FL310 --ceiling FL330",
+        "--start +10 --end +40 --at zurich");
+    text = submit(south, "message send text " + TEXT);
+    submit(south, "status restore");
     long _ = TwoPartyLine.awaitConfirmed(south);
     line.stopNode(south);
     runSuccessfully("backup --plain-text --data", south, "--out", temp.resolve("south.zip"));
     Files.move(south, temp.resolve("lost"));
-    assertThat(runSuccessfully("restore --data", south, temp.resolve("south.zip")).out())
+  }
+
+  private void restoreAndSignIn(Object... options) throws Exception {
+    assertThat(
+            runSuccessfully(
+                    "restore --data",
+                    south,
+                    temp.resolve("south.zip"),
+                    new Cli.ArgumentGroup(options))
+                .out())
         .contains("hotline officer confirm");
     LineApi restored = line.startNode(south).api();
     // Until the record has pushed this message into memory, no page could reveal it.
@@ -89,20 +105,37 @@ class RestoredAccessTest {
 
   @Test
   void restoredCredentialsUseOnlyUrgentMessagesUntilTheyAreConfirmed() throws Exception {
+    restoreAndSignIn();
+    assertThat(Files.readString(south.resolve("metrics.token")))
+        .isNotEqualTo(Files.readString(temp.resolve("lost/metrics.token")));
+    assertThat(runSuccessfully("record disclosures --data", south).out()).contains("be missing");
+    awaitJson(south, "status todo", all -> all.toString().contains(LABEL));
     assertThat(call(oldApiToken, "/line/v1/line").statusCode()).isEqualTo(401);
     assertThat(Cli.run("check --data", south).out()).contains("hotline officer confirm");
     for (String path : List.of("/line/v1/notices", "/line/v1/events", layerPath)) {
       assertThat(call(namedToken, path).body()).as(path).contains("\"unconfirmed\"");
       assertThat(get(path).statusCode()).as(path).isEqualTo(403);
     }
-    for (String page : List.of("/", "/flights", "/messages", "/paper", "/record", "/map.json")) {
+    for (String page :
+        List.of(
+            "/",
+            "/flights",
+            "/messages",
+            "/paper",
+            "/record",
+            "/map.json",
+            "/todo",
+            "/keep-out",
+            "/calls",
+            "/settings",
+            "/menu")) {
       assertThat(get(page).body())
           .as(page)
-          .contains("Your account awaits confirmation")
+          .contains("Your account awaits confirmation", "South</span> Line open")
           .doesNotContain(LABEL, TEXT);
     }
     assertThat(get("/messages?at=" + Instant.now()).body()).doesNotContain(TEXT);
-    assertThat(firstEvents()).contains("event:alarms").doesNotContain("event:entry");
+    assertThat(firstEvents()).contains("event:alarms").doesNotContain("event:entry", LABEL);
     assertThat(post("/act/messages", "kind=TEXT&text=Hello&csrf=" + csrf()).body())
         .contains("restored from a backup");
     assertThat(runForJson(south, "message list").toString()).doesNotContain("Hello");
@@ -127,6 +160,7 @@ class RestoredAccessTest {
 
   @Test
   void restrictionOutlastsARestartAndSparesOnlyTheNewToken() throws Exception {
+    restoreAndSignIn();
     Path password = temp.resolve("password");
     runSuccessfully("officer add boris --role officer --data", south, "--password-file", password);
     line.stopNode(south);
@@ -146,21 +180,83 @@ class RestoredAccessTest {
         .isEqualTo(401);
   }
 
+  @Test
+  void unconfirmedAccountLiftsNothingAndLearnsNoFlightFromAKeepOut() throws Exception {
+    restoreAndSignIn();
+    String stop = submit(south, "stop");
+    String area = "47.46N 8.55E";
+    String volume = "{\"volume\":{\"outline\":[\"" + area + "\"],\"radius\":\"20 NM\"}}";
+    assertThat(postJson("/keep-out", volume).statusCode()).isLessThan(300);
+    String keepOut =
+        awaitJson(south, "keep-out list", all -> all.toString().contains(LABEL))
+            .get(0)
+            .get("id")
+            .asString();
+    submit(line.northData, "message answer " + keepOut + " WILCO");
+    awaitJson(south, "status todo", all -> hasElementWithField(all, "kind", "KEEP_OUT"));
+
+    for (String page : List.of("/", "/paper", "/messages/" + keepOut, "/keep-out/" + keepOut)) {
+      assertThat(get(page).body())
+          .as(page)
+          .contains("Only an officer with a confirmed account")
+          .doesNotContain(LABEL, "Yes, lift it");
+    }
+    String lifting =
+        "{\"kind\":\"WARNING\",\"to\":[],\"notices\":[],\"text\":\"LIFTED: all is well ["
+            + stop
+            + "]\"}";
+    assertThat(
+            List.of(
+                postJson("/messages/" + stop + "/lift", "{}"),
+                postJson("/messages", lifting),
+                postJson("/keep-outs/" + keepOut + "/change", volume.replace("20 NM", "1 NM")),
+                postJson("/todo/acknowledge", "{\"items\":[\"a\"],\"post\":\"duty\"}")))
+        .allSatisfy(each -> assertThat(each.body()).contains("\"unconfirmed\""));
+    assertThat(post("/act/messages/" + stop + "/lift", "csrf=" + csrf()).statusCode())
+        .isEqualTo(403);
+    assertThat(
+            post("/act/messages", "kind=WARNING&text=LIFTED:+[" + stop + "]&csrf=" + csrf())
+                .statusCode())
+        .isEqualTo(422);
+    assertThat(runForJson(south, "message list").toString()).doesNotContain("LIFTED");
+    assertThat(postJson("/messages", lifting.replace("LIFTED", "Traffic")).statusCode())
+        .isLessThan(300);
+  }
+
+  @Test
+  void accountsThatAreNamedHaveTheirRightsAtOnceAndTheOthersAreDisabled() throws Exception {
+    Path backup = temp.resolve("south.zip");
+    assertThat(Cli.runExpectingRefusal("restore --valid-accounts ana --data", south, backup).err())
+        .contains("no account ana");
+    restoreAndSignIn("--valid-accounts anna");
+
+    assertThat(get("/flights").body()).contains(LABEL).doesNotContain("awaits confirmation");
+    assertThat(call(namedToken, "/line/v1/notices").body()).contains("\"unconfirmed\"");
+    runSuccessfully("officer confirm --data", south);
+    assertThat(call(namedToken, "/line/v1/notices").statusCode()).isEqualTo(200);
+    assertThat(post("/sign-in", "name=dora&code=&password=" + PASSWORD).statusCode())
+        .isEqualTo(401);
+  }
+
   /** Previews a keep-out around the flight on its page, while typing, and through the API. */
   private List<String> keepOutPreviews() throws Exception {
     String where = "where=20+NM+around+47.46N+8.55E";
     String volume = "{\"volume\":{\"outline\":[\"47.46N 8.55E\"],\"radius\":\"20 NM\"}}";
-    HttpRequest query =
-        request("/line/v1/keep-out/preview")
-            .header("Origin", origin)
-            .header("X-Hotline-Form", csrf())
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(volume))
-            .build();
     return List.of(
         get("/keep-out?" + where).body().replaceFirst("(?s).*id=.check.(.*?)</section>.*", "$1"),
         post("/act/check", where + "&checked=/act/keep-out&csrf=" + csrf()).body(),
-        browser.send(query, BodyHandlers.ofString()).body());
+        postJson("/keep-out/preview", volume).body());
+  }
+
+  private HttpResponse<String> postJson(String path, String json) throws Exception {
+    return browser.send(
+        request("/line/v1" + path)
+            .header("Origin", origin)
+            .header("X-Hotline-Form", csrf())
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build(),
+        BodyHandlers.ofString());
   }
 
   private void assertUrgentMessagesWork() throws Exception {

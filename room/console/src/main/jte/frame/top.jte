@@ -27,6 +27,7 @@
         !{var gone = LineWarnings.unreachableSince(page, party.party());}
         !{boolean suspending = party.state() != PartyState.SUSPENDED && LineWarnings.isSuspending(page, party.party());}
         !{var state = suspending ? page.text("frame.unrecorded-suspension") : page.hasUrgentProfile() && party.state() != PartyState.SUSPENDED ? page.text("profile.state")
+            : party.state() == PartyState.UNKNOWN && page.line().record().size() == 0 && page.api().urgentOnly().isPresent() ? page.text("frame.state.unread")
             : page.word("frame.state", party.state());}
         !{var officers = watches.stream()
             .filter(post -> post.party().equals(party.party())).map(MessagingViews.Watch::officer).distinct().toList();}

@@ -7,10 +7,13 @@
 @if(!page.isReplay())
   @for(String party : text.partiesToCall())@template.message.call(page, party, ring = text.hasArrived())@endfor
 @endif
-@if(hotline.console.keepout.KeepOutDisplay.canChange(page, text.message()) && page.offers(Right.RESPOND))
+@if(hotline.console.keepout.KeepOutDisplay.canChange(page, text.message()) && page.offers(Right.RESPOND) && !page.visitor().unconfirmed())
   <a class="btn big" href="${hotline.console.keepout.KeepOutDisplay.changeUrl(text.message().id())}">${page.text("keep-out.card.change")}</a>
 @endif
-@if(text.message().own() && text.isInEffect() && page.isInCurrentMode(text.message()) && page.offers(Right.RESPOND))
+!{boolean isLiftable = text.message().own() && text.isInEffect() && page.isInCurrentMode(text.message());}
+@if(isLiftable && page.visitor().unconfirmed())
+  <p class="note">${page.text("message.lift.unconfirmed")}</p>
+@elseif(isLiftable && page.offers(Right.RESPOND))
   <details class="confirm">
     <summary class="btn big">${page.text("message.lift", hotline.alarms.MessageItems.kindName(text.message()))}</summary>
     @template.part.form(page.form(MessageRequest.Lift.class, text.message().id()), body = @`

@@ -23,6 +23,11 @@ public final class SqliteDamage {
     }
   }
 
+  /** Deletes the copy from which a node would recover what is removed from a database. */
+  public static void deleteRecoveryCopy(Path file) throws IOException {
+    Files.deleteIfExists(file.resolveSibling("." + file.getFileName() + ".copy"));
+  }
+
   /**
    * Puts a folder in the place of a closed database, so that it can be neither opened nor
    * recovered.

@@ -205,7 +205,7 @@ final class Backup {
       }
     }
     for (DatabaseDamage each : DatabaseDamage.listIn(data)) {
-      if (each.isSetAside()) {
+      if (each.isSetAside() || !StoredFiles.exists(target.resolve(each.database()))) {
         noteMissing(target.resolve(each.database()));
       }
     }

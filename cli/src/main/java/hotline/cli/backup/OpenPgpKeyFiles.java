@@ -21,7 +21,11 @@ final class OpenPgpKeyFiles {
    */
   static List<OpenPGPCertificate> readKeys(Path file) throws IOException {
     byte[] bytes = read(file);
-    String error = file + " is not an OpenPGP key. Give a file that gpg has exported.";
+    String error =
+        file
+            + " is not an OpenPGP key that Hotline can read. Give a file that gpg has exported,"
+            + " with RSA, ElGamal or elliptic-curve keys only. With any other key, such as a Kyber"
+            + " subkey, open a backup with gpg --decrypt, and restore the resulting ZIP file.";
     List<OpenPGPCertificate> keys;
     try {
       keys = new OpenPGPKeyReader().parseKeysOrCertificates(bytes);

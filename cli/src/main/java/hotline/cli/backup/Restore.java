@@ -1,12 +1,16 @@
 package hotline.cli.backup;
 
 import hotline.cli.check.PublicCopy;
+import hotline.node.account.Account;
 import hotline.node.account.Accounts;
+import hotline.node.account.AuditLog;
 import hotline.node.account.RestoreMark;
 import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.SecretFiles;
+import hotline.node.own.PrivateRecovery;
+import hotline.node.own.PrivateStore;
 import hotline.node.store.DataFormat;
 import hotline.node.store.DataLock;
 import hotline.node.store.DatabaseDamage;
@@ -18,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,12 +33,12 @@ import org.jspecify.annotations.Nullable;
  * verified.
  */
 final class Restore {
-  /** Matches the token of the node, and those with which the former lines are read. */
-  private static final Pattern API_TOKEN_PATTERN =
-      Pattern.compile("(" + LineSwitch.FORMER_LINES_FOLDER + "/[^/]+/)?api\\.token");
+  /** Matches the tokens of the node, and those with which the former lines are read. */
+  private static final Pattern TOKEN_PATTERN =
+      Pattern.compile("(" + LineSwitch.FORMER_LINES_FOLDER + "/[^/]+/)?(api|metrics)\\.token");
 
-  private static final List<String> CREDENTIAL_FILES =
-      List.of("officers/accounts.json", "officers/tokens.json", "layers.json");
+  private static final List<String> PROGRAM_CREDENTIAL_FILES =
+      List.of("officers/tokens.json", "layers.json");
 
   /** The node's role in the line, which determines what the operator must do after a restore. */
   enum NodeRole {
@@ -47,6 +53,8 @@ final class Restore {
    * @param missing the databases that were damaged when the backup was made
    * @param needsConfirmation whether accounts, tokens or layers await {@code hotline officer
    *     confirm}
+   * @param confirmedAccounts the accounts that were said to remain valid
+   * @param disabledAccounts the accounts that were disabled because they were not
    */
   record RestoreSummary(
       String party,
@@ -55,7 +63,12 @@ final class Restore {
       long entries,
       NodeRole role,
       List<String> missing,
-      boolean needsConfirmation) {}
+      boolean needsConfirmation,
+      List<String> confirmedAccounts,
+      List<String> disabledAccounts) {}
+
+  /** The outcome of an {@link AccountReview}. */
+  private record ReviewedAccounts(List<String> confirmed, List<String> disabled, boolean isOpen) {}
 
   private Restore() {}
 
@@ -66,7 +79,11 @@ final class Restore {
    * @param newerRecord another party's copy of the record, to use instead of the one in the backup
    */
   static RestoreSummary restoreInto(
-      Path data, Path backup, @Nullable OpenPgpMessage encrypted, @Nullable Path newerRecord)
+      Path data,
+      Path backup,
+      @Nullable OpenPgpMessage encrypted,
+      @Nullable Path newerRecord,
+      AccountReview review)
       throws IOException {
     if (!StoredFiles.exists(backup) || !Files.isRegularFile(backup)) {
       throw new IOException(
@@ -105,7 +122,9 @@ final class Restore {
         if (nodeRole == NodeRole.HOST_OF_SEVERAL_MACHINES) {
           configureToJoinGroup(copy);
         }
-        boolean needsConfirmation = distrustCredentials(contents.config());
+        ReviewedAccounts accounts = reviewAccounts(Accounts.inDataFolder(copy), review);
+        boolean needsConfirmation = distrustCredentials(contents.config(), accounts);
+        PrivateRecovery.markRestored(copy.resolve(PrivateStore.FILE_NAME));
         moveIntoPlace(copy, data);
         var genesis = contents.genesis();
         return new RestoreSummary(
@@ -115,7 +134,9 @@ final class Restore {
             entries,
             nodeRole,
             DatabaseDamage.listIn(data).stream().map(DatabaseDamage::database).toList(),
-            needsConfirmation);
+            needsConfirmation,
+            accounts.confirmed(),
+            accounts.disabled());
       }
     }
   }
@@ -184,24 +205,60 @@ final class Restore {
     return newerEntries;
   }
 
+  /** Disables the accounts that do not remain valid, if the review decides which those are. */
+  private static ReviewedAccounts reviewAccounts(Accounts accounts, AccountReview review)
+      throws IOException {
+    List<Account> all;
+    try {
+      all = accounts.listAll();
+    } catch (IOException _) {
+      // A damaged file of accounts must not cost the keys and the record. The node reports it.
+      return new ReviewedAccounts(List.of(), List.of(), true);
+    }
+    Set<String> valid = review.chooseValid(all).orElse(null);
+    List<String> enabled =
+        all.stream().filter(each -> !each.disabled()).map(Account::name).toList();
+    if (valid == null) {
+      return new ReviewedAccounts(List.of(), List.of(), !all.isEmpty());
+    }
+    Instant now = Instant.now();
+    for (String name : enabled) {
+      if (!valid.contains(name)) {
+        accounts.updateAccount(name, each -> each.asDisabledAt(now));
+      }
+      String event = valid.contains(name) ? "restore-confirmed" : "disabled";
+      AuditLog.of(accounts).append(now, event, name, "command-line");
+    }
+    return new ReviewedAccounts(
+        enabled.stream().filter(valid::contains).toList(),
+        enabled.stream().filter(each -> !valid.contains(each)).toList(),
+        false);
+  }
+
   /**
    * Disarms the credentials that may have been revoked since the backup, and returns whether any
-   * await confirmation. The node creates a new {@code api.token} when it starts.
+   * await confirmation. The node creates its own tokens again when it starts.
    */
-  private static boolean distrustCredentials(NodeConfig config) throws IOException {
+  private static boolean distrustCredentials(NodeConfig config, ReviewedAccounts accounts)
+      throws IOException {
     Path copy = config.data();
     for (Path each : WorkFolder.listRecursively(copy)) {
-      if (API_TOKEN_PATTERN.matcher(copy.relativize(each).toString()).matches()) {
+      if (TOKEN_PATTERN.matcher(copy.relativize(each).toString()).matches()) {
         Files.delete(each);
       }
     }
-    boolean hasCredentials =
-        config.sso() != null
-            || CREDENTIAL_FILES.stream().anyMatch(name -> Files.exists(copy.resolve(name)));
-    if (hasCredentials) {
-      RestoreMark.of(Accounts.inDataFolder(copy)).create();
+    boolean needsConfirmation =
+        accounts.isOpen()
+            || config.sso() != null
+            || PROGRAM_CREDENTIAL_FILES.stream().anyMatch(name -> Files.exists(copy.resolve(name)));
+    RestoreMark mark = RestoreMark.of(Accounts.inDataFolder(copy));
+    if (needsConfirmation) {
+      mark.create(accounts.confirmed());
+    } else {
+      // The backup may have been made while an earlier restore awaited confirmation.
+      boolean _ = mark.remove();
     }
-    return hasCredentials;
+    return needsConfirmation;
   }
 
   private static NodeRole determineRole(NodeConfig config) {

@@ -54,6 +54,15 @@ public final class RestoreCommand implements Callable<Integer> {
               + " the backup. On a terminal, omit it to be asked.")
   private @Nullable Path passphraseFile;
 
+  @Option(
+      names = "--valid-accounts",
+      paramLabel = "NAMES",
+      description =
+          "The accounts that remain valid, separated by commas, or all or none. The others are"
+              + " disabled. On a terminal, omit it to be asked; a script without it confirms no"
+              + " account.")
+  private @Nullable String validAccounts;
+
   @Override
   public Integer call() {
     try {
@@ -63,11 +72,22 @@ public final class RestoreCommand implements Callable<Integer> {
               ? OpenPgpMessage.unlock(backupFile, secretKeyFile, this::readPassphrase)
               : null;
       node.print(
-          Restore.restoreInto(data, backupFile, encrypted, newerRecordFolder), this::printSummary);
+          Restore.restoreInto(data, backupFile, encrypted, newerRecordFolder, chooseReview()),
+          this::printSummary);
       return ExitCode.SUCCESS;
     } catch (IOException e) {
       return node.printRefusal(RefusalCodes.RESTORE, StoredFiles.describeFileError(e));
     }
+  }
+
+  private AccountReview chooseReview() {
+    if (validAccounts != null) {
+      return AccountReview.answering(validAccounts);
+    }
+    return Output.isOnTerminal()
+        ? AccountReview.asking(
+            prompt -> Objects.requireNonNull(System.console()).readLine("%s", prompt))
+        : AccountReview.UNDECIDED;
   }
 
   private Optional<char[]> readPassphrase(Path protectedFile) throws IOException {
@@ -96,12 +116,18 @@ public final class RestoreCommand implements Callable<Integer> {
     }
     output.printLine(adviceForRole(restored.role()), Tone.CARE);
     output.printLine(
-        "Repeat any changes made to settings and party files since the backup. The node will"
-            + " create a new api.token.");
+        "Repeat any changes made to settings, party files, roles and passwords since the backup."
+            + " The node will create a new api.token and metrics.token.");
+    if (!restored.confirmedAccounts().isEmpty()) {
+      output.printLine("Confirmed accounts: " + String.join(", ", restored.confirmedAccounts()));
+    }
+    if (!restored.disabledAccounts().isEmpty()) {
+      output.printLine("Disabled accounts: " + String.join(", ", restored.disabledAccounts()));
+    }
     if (restored.needsConfirmation()) {
       output.printLine(
-          "Accounts, tokens and map layers can use only the urgent messages. Revoke again those"
-              + " that were revoked since the backup, and confirm the others:",
+          "Unconfirmed accounts, named tokens and map layers can use only the urgent messages."
+              + " Revoke again those that were revoked since the backup, and confirm the others:",
           Tone.CARE);
       output.printLine("  hotline officer confirm --data " + node.dataFolder());
     }

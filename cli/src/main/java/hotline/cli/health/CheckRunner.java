@@ -107,8 +107,9 @@ public final class CheckRunner {
       findings.add(
           HealthFinding.fail(
               "restore",
-              "The restored accounts, tokens and map layers can use only the urgent messages.",
-              "Revoke again those that were revoked since the backup, then: hotline officer confirm"));
+              "Unconfirmed accounts, named tokens and map layers can use only the urgent messages.",
+              "Revoke again those that were revoked since the backup, then: hotline officer"
+                  + " confirm"));
     }
     runCheck(
         "databases",

@@ -7,6 +7,8 @@ import hotline.node.config.TrialMark;
 import hotline.node.keys.KeyFiles;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
+import hotline.node.own.PrivateRecovery;
+import hotline.node.own.PrivateStore;
 import hotline.node.site.ListenAddress;
 import hotline.node.store.DataLock;
 import hotline.node.store.StoredFiles;
@@ -202,9 +204,11 @@ public final class PartyFolder {
    */
   public static PublicKey renewKeys(NodeConfig config, Path root) throws IOException {
     Path keys = config.data().resolve("keys");
-    return PartyKeys.regenerateNonRootKeys(keys, KeyFiles.readRootKey(root).publicKey(), RANDOM)
-        .node()
-        .publicKey();
+    PartyKeys renewed =
+        PartyKeys.regenerateNonRootKeys(keys, KeyFiles.readRootKey(root).publicKey(), RANDOM);
+    // The log of disclosures was lost with the folder.
+    PrivateRecovery.markRestored(config.data().resolve(PrivateStore.FILE_NAME));
+    return renewed.node().publicKey();
   }
 
   /**

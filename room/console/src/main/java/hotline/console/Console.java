@@ -128,6 +128,12 @@ public final class Console implements Pages {
     return request.visitor().unconfirmed() ? api.fromMemory() : api;
   }
 
+  /** Returns the context of a whole page. An unconfirmed account sees the parties' statuses too. */
+  private PageContext contextFor(LineApi source, Request request, @Nullable FormResult result) {
+    PageContext page = PageContext.forPresent(source, request, result, screenState);
+    return request.visitor().unconfirmed() ? page.withLine(api.line()) : page;
+  }
+
   private Response showAlarms(Request request, LineApi source) {
     PageContext page = PageContext.forPresent(source, request.forPage("/todo"), null, screenState);
     TodoList list = TodoList.of(page, TodoApi.Patience.BRIEF).keepingAdvice();
@@ -202,7 +208,7 @@ public final class Console implements Pages {
 
   private Response renderPage(Request request, @Nullable FormResult result, LineApi source) {
     PageContext context =
-        PageContext.forPresent(source, request, result, screenState)
+        contextFor(source, request, result)
             .withAdminLinks(adminPages.isPermitted(request.visitor()));
     if (adminPages.serves(request.path())) {
       return renderInFrame(
@@ -274,7 +280,8 @@ public final class Console implements Pages {
     Frame frame =
         new Frame(page, assets)
             .withAlarmBanner(banner.render(page), banner.title(page))
-            .withLosses(LineWarnings.lossesOf(list.items()));
+            .withLosses(
+                LineWarnings.lossesOf(TodoList.readListing(page, TodoApi.Patience.LONG).items()));
     String html = found.frameSettings().apply(frame).renderPage(found, list.render(page));
     if (!page.request().queryParameter("at").isEmpty()) {
       return htmlResponse(status, html);
@@ -349,7 +356,7 @@ public final class Console implements Pages {
     return inLanguage(
         request,
         () -> {
-          PageContext page = PageContext.forPresent(apiFor(request), request, null, screenState);
+          PageContext page = contextFor(apiFor(request), request, null);
           Map<String, Object> values = new HashMap<>(Map.of("page", page, "why", message));
           if (options != null) {
             values.put("options", options);

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches the newest row of each flight in a table that grows with every flight ever declared. The
- * cache begins with the table's newest rows. A lookup reads the disk only if the table has outgrown
- * the cache.
+ * Caches one row of each flight in a table that grows with every flight ever declared. The cache
+ * begins with the table's last rows. A lookup reads the disk only if the table has outgrown the
+ * cache.
  *
  * <p>This class is not thread-safe. Its owner's lock must cover each write to the table together
  * with the call of {@link #put}.
@@ -27,7 +27,7 @@ final class FlightRowCache<V> {
 
   private final NodeDatabase database;
   private final String select;
-  private final NodeDatabase.RowMapper<V> mapper;
+  private final NodeDatabase.RowMapper<Optional<V>> mapper;
   private final Map<EntityId, Optional<V>> values =
       BoundedMap.evictingLeastRecentlyUsed(FLIGHTS_MAX);
 
@@ -36,19 +36,30 @@ final class FlightRowCache<V> {
   /**
    * Loads the newest rows.
    *
-   * @param select a query with a {@code WHERE} clause, whose first column is {@code entity}
+   * @param select a query with a {@code WHERE} clause, whose first column is {@code entity}. It
+   *     must return one row for each flight, because a recovery changes the order of the rows.
    */
   FlightRowCache(NodeDatabase database, String select, NodeDatabase.RowMapper<V> mapper)
       throws IOException {
     this.database = database;
     this.select = select;
-    this.mapper = mapper;
-    List<Map.Entry<EntityId, V>> newest =
+    this.mapper =
+        row -> {
+          try {
+            return Optional.of(mapper.mapRow(row));
+          } catch (IllegalArgumentException e) {
+            // SQLite does not notice a wrong bit in a value, which must not keep the database
+            // closed.
+            LOG.atWarn().setCause(e).log("the private data of a flight is damaged");
+            return Optional.empty();
+          }
+        };
+    List<Map.Entry<EntityId, Optional<V>>> newest =
         database.read(
             select + " ORDER BY rowid DESC LIMIT " + FLIGHTS_MAX,
-            row -> Map.entry(new EntityId(row.getBytes(1)), mapper.mapRow(row)));
+            row -> Map.entry(new EntityId(row.getBytes(1)), this.mapper.mapRow(row)));
     hasAllRows = newest.size() < FLIGHTS_MAX;
-    newest.reversed().forEach(each -> put(each.getKey(), each.getValue()));
+    newest.reversed().forEach(each -> values.put(each.getKey(), each.getValue()));
   }
 
   /** Notes a value that has been written to the table. */
@@ -66,8 +77,9 @@ final class FlightRowCache<V> {
   Optional<V> find(EntityId flight) {
     if (!hasAllRows && !values.containsKey(flight)) {
       try {
-        String sql = select + " AND entity = ? ORDER BY rowid DESC LIMIT 1";
-        values.put(flight, database.readFirst(sql, mapper, (Object) flight.bytes()));
+        String sql = select + " AND entity = ?";
+        values.put(
+            flight, database.readFirst(sql, mapper, (Object) flight.bytes()).flatMap(each -> each));
       } catch (IOException e) {
         LOG.atWarn().setCause(e).log("cannot read the private data of a flight");
       }

@@ -5,8 +5,10 @@ import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
 import hotline.node.store.RecoveryCopy;
+import hotline.node.store.StoredFiles;
 import java.io.IOException;
 import java.nio.file.FileSystems;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -23,8 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Lets {@code private.db} survive damage. It writes a {@link RecoveryCopy} of the data of the
- * current flights, decides which recovered rows can be trusted, and knows what a recovery has left
- * in doubt.
+ * current flights, decides which recovered rows can be trusted, and knows what a recovery or a
+ * restored backup has left in doubt.
  *
  * <p>This class is thread-safe.
  */
@@ -39,6 +41,13 @@ public final class PrivateRecovery {
    */
   private static final List<String> OTHER_COPIED_TABLES =
       List.of("own_volume", "applied_plan", "declaration_key", "handover_note", "recovery");
+
+  /** The keys that are never removed, so that a database which lacks one has lost it. */
+  private static final Map<String, List<String>> PERMANENT_KEYS =
+      Map.of(
+          "own_notice", List.of("entity", "version"),
+          "own_volume", List.of("entity", "version"),
+          "recovery", List.of("at_us"));
 
   /** The number of latest versions that are copied even if the record does not have them yet. */
   private static final int LATEST_VERSIONS_MAX = 500;
@@ -55,12 +64,44 @@ public final class PrivateRecovery {
   /** Opens the database in a file, and recovers it first if it is damaged. */
   PrivateRecovery(Path file, NodeDatabase.Opener opener, List<String> schema, InstantSource clock)
       throws IOException {
-    copy = new RecoveryCopy(file);
-    // The simulator's databases are in memory.
-    isOnDisk = file.getFileSystem().equals(FileSystems.getDefault());
+    copy = new RecoveryCopy(file, PERMANENT_KEYS);
+    isOnDisk = isOnDisk(file);
     database = copy.openOrRecover(opener, schema, damaged -> corrections(damaged, clock.instant()));
+    if (StoredFiles.exists(restoreMarkOf(file))) {
+      int _ = database.executeUpdate(noteLossSql(clock.instant(), true));
+      Files.delete(restoreMarkOf(file));
+    }
     latestRecoveryUs = findLatestRecoveryUs("true").orElse(Long.MIN_VALUE);
     logIncompleteUntil = findLatestRecoveryUs("log_damaged").map(Micros::toInstant);
+  }
+
+  /** Returns false for the simulator's databases, which are in memory. */
+  private static boolean isOnDisk(Path file) {
+    return file.getFileSystem().equals(FileSystems.getDefault());
+  }
+
+  /** Notes that the record has flights of this party, so that a missing database is a loss. */
+  public static void expectDatabase(Path file) throws IOException {
+    if (isOnDisk(file)) {
+      RecoveryCopy.expectDatabase(file);
+    }
+  }
+
+  /**
+   * Notes that a database comes from a backup, so that it lacks whatever happened before it is next
+   * opened. The caller makes the note durable.
+   */
+  public static void markRestored(Path file) throws IOException {
+    Files.write(restoreMarkOf(file), new byte[0]);
+  }
+
+  private static Path restoreMarkOf(Path file) {
+    return file.resolveSibling("." + file.getFileName() + ".restored");
+  }
+
+  private static String noteLossSql(Instant now, boolean isLogIncomplete) {
+    return "INSERT OR REPLACE INTO recovery VALUES (%s, %s)"
+        .formatted(Micros.fromInstant(now), isLogIncomplete);
   }
 
   private Optional<Long> findLatestRecoveryUs(String condition) throws IOException {
@@ -71,9 +112,7 @@ public final class PrivateRecovery {
 
   private static List<String> corrections(Set<String> damagedTables, Instant now) {
     List<String> statements = new ArrayList<>();
-    statements.add(
-        "INSERT OR REPLACE INTO recovery VALUES (%s, %s)"
-            .formatted(Micros.fromInstant(now), damagedTables.contains("disclosure")));
+    statements.add(noteLossSql(now, damagedTables.contains("disclosure")));
     // These rows say that another party has no further volumes, so it is asked again instead.
     statements.add("DELETE FROM answered");
     if (damagedTables.contains("given")) {
@@ -88,8 +127,8 @@ public final class PrivateRecovery {
   }
 
   /**
-   * Returns the time of a recovery before which a flight was due, and which may have lost its
-   * take-off.
+   * Returns the time of a recovery or restore before which a flight was due, and which may have
+   * lost its take-off.
    */
   public OptionalLong recoveryAfterStartUs(Notice flight) {
     return flight.startUs() <= latestRecoveryUs
@@ -97,7 +136,7 @@ public final class PrivateRecovery {
         : OptionalLong.empty();
   }
 
-  /** Returns until when the log of disclosures may lack exchanges, if it has ever been damaged. */
+  /** Returns until when the log of disclosures may lack exchanges, if it has ever lost any. */
   public Optional<Instant> logIncompleteUntil() {
     return logIncompleteUntil;
   }
@@ -109,8 +148,12 @@ public final class PrivateRecovery {
    * @return the number of bytes that have been written
    */
   public synchronized long refreshCopy(Set<EntityId> currentFlights) throws IOException {
+    if (!isOnDisk) {
+      return 0;
+    }
+    copy.markIfDisplaced();
     long changeCount = database.read("SELECT total_changes()", row -> row.getLong(1)).getFirst();
-    if (!isOnDisk || changeCount == copiedChangeCount) {
+    if (changeCount == copiedChangeCount) {
       return 0;
     }
     String flights =

@@ -77,7 +77,8 @@ public final class PrivateStore implements Closeable {
     labelsByNotice =
         new FlightRowCache<>(
             database,
-            "SELECT entity, label FROM own_notice WHERE label IS NOT NULL",
+            "SELECT entity, label FROM own_notice AS n WHERE version = (SELECT max(version)"
+                + " FROM own_notice WHERE entity = n.entity AND label IS NOT NULL)",
             row -> row.getString(2));
   }
 

@@ -42,12 +42,11 @@ class FlightRowCacheTest {
   }
 
   @Test
-  void smallTableIsReadOnceAndNewestRowCounts() throws IOException {
+  void smallTableIsReadOnce() throws IOException {
     try (NodeDatabase database = databaseWithFlights(2)) {
-      database.executeUpdate("INSERT INTO flight VALUES (?, 7)", (Object) flight(1).bytes());
       FlightRowCache<Integer> cache = cacheOf(database);
       database.executeUpdate("INSERT INTO flight VALUES (?, 3)", (Object) flight(3).bytes());
-      assertThat(cache.find(flight(1))).contains(7);
+      assertThat(cache.find(flight(1))).contains(1);
       assertThat(cache.find(flight(3))).isEmpty();
     }
   }

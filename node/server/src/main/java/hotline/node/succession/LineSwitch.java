@@ -53,7 +53,7 @@ public final class LineSwitch {
           "genesis\\.cbor|(record|outcomes)(\\.vkey)?|policy|confirmed\\.checkpoint|order|witness"
               + "|promises|removed|outbox|urgent|urgent\\.keys|stick|direct|received|(seen|watched|lost-volumes)\\.json|sealed"
               + "|transfers|evidence|parties|carry-over|next\\.line|calls|recordings"
-              + "|.*\\.db(-wal|-shm|-journal)?");
+              + "|.*\\.db(-wal|-shm|-journal)?|\\..*\\.db\\.(copy|restored)");
 
   /**
    * The folders that get the suffix {@code .old} when they move to the former line's folder, so

@@ -11,6 +11,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.details.DetailExchange;
 import hotline.node.details.RecordedCommitments;
 import hotline.node.direct.DirectExchange;
+import hotline.node.own.PrivateRecovery;
 import hotline.node.own.PrivateStore;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
@@ -92,6 +93,9 @@ final class ServiceWiring implements Closeable {
                   context.keyring(),
                   baseWiring.warnings(),
                   environment.threads()));
+      if (hasOwnFlights(context)) {
+        PrivateRecovery.expectDatabase(data.resolve(PrivateStore.FILE_NAME));
+      }
       PrivateStore store =
           resources.register(
               PrivateStore.open(
@@ -384,5 +388,12 @@ final class ServiceWiring implements Closeable {
   @Override
   public void close() throws IOException {
     resources.close();
+  }
+
+  private static boolean hasOwnFlights(ServiceContext context) {
+    return context.read(state ->
+        !state.notices().recentlyEndedBy(context.party(), 1).isEmpty()
+            || state.notices().liveNotices().stream()
+                .anyMatch(each -> each.party().equals(context.party())));
   }
 }

@@ -46,7 +46,7 @@ class PrivateStoreTest {
   private static final NoticeRef FIRST = version(0, 1);
   private static final NoticeRef SECOND = version(0, 2);
   private static final List<ExactVolume> ROUTE = List.of(circle(47.2, 0), circle(47.3, 0));
-  private static final FlightAirspace BROAD = FlightAirspace.broad(ROUTE);
+  static final FlightAirspace BROAD = FlightAirspace.broad(ROUTE);
 
   @TempDir Path folder;
   private Commitments commitments = _ -> Optional.empty();

@@ -21,7 +21,13 @@ import org.junit.jupiter.api.io.TempDir;
 @GateTest
 class LineSwitchTest {
   private static final List<String> LINE_FILES =
-      List.of("record/tile/0", "urgent", "private.db", "private.db-wal", "witness/state");
+      List.of(
+          "record/tile/0",
+          "urgent",
+          "private.db",
+          "private.db-wal",
+          ".private.db.copy",
+          "witness/state");
   private static final List<String> PARTY_FILES =
       List.of("officers/accounts", "api.token", "charts.mbtiles", "dted/n46.dt1");
 

@@ -351,7 +351,7 @@ class AccessSituationsTest {
   @Test
   void unconfirmedOfficerTakesPartInACallWhichOutlastsTheConfirmation() throws IOException {
     line.pair.stop(NORTH);
-    RestoreMark.of(accounts).create();
+    RestoreMark.of(accounts).create(List.of());
     line.startNorth();
     String session = line.signIn();
     String call = line.connectCall();

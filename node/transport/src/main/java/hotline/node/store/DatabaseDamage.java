@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * <ul>
  *   <li>The empty file {@code .NAME.db.damaged} marks a damaged database that is still in place.
  *   <li>{@code NAME.db.damaged} is a database that has been set aside. Later ones get a number. The
- *       node never overwrites or deletes such a file, because its rows may be recoverable.
+ *       node never overwrites or deletes such a file, because its rows may be recoverable. If the
+ *       database was missing, the file is only a note.
  * </ul>
  *
  * @param database the name of the database's file, such as {@code tracks.db}
@@ -41,6 +42,9 @@ public record DatabaseDamage(String database, boolean isSetAside) {
   private static final Pattern SET_ASIDE_PATTERN =
       Pattern.compile("([^./][^/]*\\.db)\\.damaged(?:-\\d+)?(-wal|-shm)?");
 
+  private static final Pattern COPY_PATTERN =
+      Pattern.compile("\\.(.+\\.db)" + Pattern.quote(RecoveryCopy.SUFFIX));
+
   /** Returns the known damage in a data folder, sorted by the name of the database. */
   public static List<DatabaseDamage> listIn(Path data) throws IOException {
     try (Stream<Path> files = Files.list(data)) {
@@ -53,6 +57,10 @@ public record DatabaseDamage(String database, boolean isSetAside) {
     Matcher aside = SET_ASIDE_PATTERN.matcher(name);
     if (aside.matches() && aside.group(2) == null) {
       return Optional.of(new DatabaseDamage(aside.group(1), true));
+    }
+    Matcher copy = COPY_PATTERN.matcher(name);
+    if (copy.matches() && RecoveryCopy.isMissing(file.resolveSibling(copy.group(1)))) {
+      return Optional.of(new DatabaseDamage(copy.group(1), false));
     }
     return name.endsWith(".db") && isMarked(file)
         ? Optional.of(new DatabaseDamage(name, false))
@@ -123,7 +131,10 @@ public record DatabaseDamage(String database, boolean isSetAside) {
   static void mark(Path database) {
     try {
       if (!isMarked(database)) {
-        Files.setOwner(Files.createFile(markerOf(database)), Files.getOwner(database));
+        Path marker = Files.createFile(markerOf(database));
+        if (Files.exists(database)) {
+          Files.setOwner(marker, Files.getOwner(database));
+        }
       }
     } catch (IOException e) {
       LOG.atWarn().log("{} cannot be marked as damaged: {}", database, e.getMessage());
@@ -141,6 +152,9 @@ public record DatabaseDamage(String database, boolean isSetAside) {
       if (!StoredFiles.exists(database.resolveSibling(name))
           && !StoredFiles.exists(database.resolveSibling(name + "-wal"))) {
         Files.deleteIfExists(database.resolveSibling(database.getFileName() + "-shm"));
+        if (RecoveryCopy.isMissing(database)) {
+          Files.writeString(database.resolveSibling(name), "This database was missing.\n");
+        }
         for (String suffix : List.of("-wal", "")) {
           Path part = database.resolveSibling(database.getFileName() + suffix);
           if (StoredFiles.exists(part)) {

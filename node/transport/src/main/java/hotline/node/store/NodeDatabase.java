@@ -13,6 +13,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -39,6 +40,13 @@ public final class NodeDatabase implements AutoCloseable {
 
   private static final Set<PosixFilePermission> OWNER_ONLY_PERMISSIONS =
       PosixFilePermissions.fromString("rw-------");
+
+  // These values are from "The Database Header" in SQLite's file format.
+  private static final int HEADER_BYTES = 100;
+  private static final int WRITE_VERSION_OFFSET = 18;
+  private static final int WRITE_VERSION_MAX = 2;
+  private static final int SCHEMA_FORMAT_OFFSET = 47;
+  private static final int SCHEMA_FORMAT_MAX = 4;
 
   /** The primary result code with which SQLite reports that access was denied. */
   private static final int SQLITE_PERM = 3;
@@ -220,7 +228,7 @@ public final class NodeDatabase implements AutoCloseable {
 
   private static Connection connectToExisting(Path file) throws SQLException, IOException {
     // SQLite would take a file that has lost all its contents for a new database.
-    if (Files.size(file) == 0) {
+    if (Files.size(file) == 0 || claimsLaterFormat(file)) {
       throw new DamagedDatabaseException(file, null);
     }
     SQLiteConfig config = new SQLiteConfig();
@@ -228,6 +236,22 @@ public final class NodeDatabase implements AutoCloseable {
     // Disable generated keys, or the driver would run an additional query after every INSERT.
     config.setGetGeneratedKeys(false);
     return DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
+  }
+
+  /**
+   * Returns whether the header names a format that does not exist. SQLite would not report that as
+   * damage, but would refuse to write to the file or to read it. The process must have no
+   * connection to the file, because closing any descriptor releases its POSIX locks.
+   */
+  private static boolean claimsLaterFormat(Path file) {
+    try (var in = Files.newInputStream(file)) {
+      byte[] header = Arrays.copyOf(in.readNBytes(HEADER_BYTES), HEADER_BYTES);
+      return Byte.toUnsignedInt(header[WRITE_VERSION_OFFSET]) > WRITE_VERSION_MAX
+          || Byte.toUnsignedInt(header[SCHEMA_FORMAT_OFFSET]) > SCHEMA_FORMAT_MAX;
+    } catch (IOException _) {
+      // SQLite meets the same failure, and tells damage from denied access.
+      return false;
+    }
   }
 
   /** Creates a database that only its owner can access. A crash never leaves an empty file. */
@@ -331,7 +355,7 @@ public final class NodeDatabase implements AutoCloseable {
 
   @FunctionalInterface
   interface ConnectionUser {
-    void use(Connection connection) throws SQLException;
+    void use(Connection connection) throws SQLException, IOException;
   }
 
   /** Runs the given writes in one transaction. */

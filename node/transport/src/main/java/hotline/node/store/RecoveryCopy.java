@@ -3,11 +3,14 @@ package hotline.node.store;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import hotline.node.store.TableSalvage.OnConflict;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.sqlite.SQLiteConfig;
@@ -28,9 +32,15 @@ import org.sqlite.SQLiteConnection;
  * The copy is a hidden file beside the database. It also records where each table begins, so that
  * the other rows can be found even if the database has lost its header or its schema.
  *
+ * <p>A database that is missing, or holds less than its copy, is recovered like a damaged one. It
+ * never replaces the copy before that.
+ *
  * <p>Only one thread at a time may use an instance.
  */
 public final class RecoveryCopy {
+  /** What follows the name of the database in that of its copy, which begins with a dot. */
+  static final String SUFFIX = ".copy";
+
   /** The size of a page in every database of a node, which is SQLite's default. */
   private static final int PAGE_BYTES = 4_096;
 
@@ -46,13 +56,56 @@ public final class RecoveryCopy {
   private final Path copy;
   private final Path scratch;
   private final Path recovered;
+  private final CopyComparison comparison;
 
-  /** Creates the copy's handle for the database in the given file. */
-  public RecoveryCopy(Path file) {
+  /** Identifies the file that has been opened, even after it has been renamed or deleted. */
+  private Optional<Object> openedFileKey = Optional.empty();
+
+  /** Whether a recovery has taken all that it could from the present copy. */
+  private boolean isCopyUsedUp;
+
+  /**
+   * Creates the copy's handle for the database in the given file.
+   *
+   * @param permanentKeys the key columns of each copied table from which no key is ever removed
+   */
+  public RecoveryCopy(Path file, Map<String, List<String>> permanentKeys) {
     this.file = file;
-    copy = file.resolveSibling("." + file.getFileName() + ".copy");
+    copy = pathFor(file);
+    comparison = new CopyComparison(copy, permanentKeys);
     scratch = file.resolveSibling("." + file.getFileName() + ".scratch");
     recovered = file.resolveSibling("." + file.getFileName() + ".recovered");
+  }
+
+  private static Path pathFor(Path database) {
+    return database.resolveSibling("." + database.getFileName() + SUFFIX);
+  }
+
+  /** Notes that a database has been in use, so that it is recovered if it is missing. */
+  public static void expectDatabase(Path file) throws IOException {
+    if (!StoredFiles.exists(file) && !StoredFiles.exists(pathFor(file))) {
+      NodeDatabase.restrictToOwner(Files.createFile(pathFor(file)));
+    }
+  }
+
+  /** Returns whether a database is missing although its copy shows that it has been in use. */
+  static boolean isMissing(Path database) {
+    return Files.notExists(database) && Files.exists(pathFor(database));
+  }
+
+  /** Marks the open database as damaged if its file has been deleted or replaced. */
+  public void markIfDisplaced() throws IOException {
+    if (!fileKey().equals(openedFileKey)) {
+      DatabaseDamage.mark(file);
+    }
+  }
+
+  private Optional<Object> fileKey() throws IOException {
+    try {
+      return Optional.ofNullable(Files.readAttributes(file, BasicFileAttributes.class).fileKey());
+    } catch (NoSuchFileException _) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -60,21 +113,34 @@ public final class RecoveryCopy {
    *
    * @param queriesByTable the query that selects the rows of each table
    * @param parameter the value of the parameter in those queries that have one
+   * @throws DamagedDatabaseException if the database holds less than the present copy
    */
   public long write(NodeDatabase database, Map<String, String> queriesByTable, String parameter)
       throws IOException {
     try {
       createScratch();
-      long bytesMax = Files.getFileStore(file).getUsableSpace() / FREE_SPACE_DIVISOR;
+      long bytesMax = Files.getFileStore(scratch).getUsableSpace() / FREE_SPACE_DIVISOR;
       long pagesMax = Math.max(1, Math.min(bytesMax, COPY_BYTES_MAX) / PAGE_BYTES);
-      database.withConnection(connection -> fill(connection, queriesByTable, parameter, pagesMax));
+      database.withConnection(connection -> {
+        if (!isCopyUsedUp && holdsLessThanCopy(connection)) {
+          DatabaseDamage.mark(file);
+          throw new DamagedDatabaseException(file, null);
+        }
+        fill(connection, queriesByTable, parameter, pagesMax);
+      });
       try (FileChannel channel = FileChannel.open(scratch, WRITE)) {
         channel.force(true);
       }
-      return Files.size(Files.move(scratch, copy, ATOMIC_MOVE));
+      Files.move(scratch, copy, ATOMIC_MOVE);
+      isCopyUsedUp = false;
+      return Files.size(copy);
     } finally {
       Files.deleteIfExists(scratch);
     }
+  }
+
+  private boolean holdsLessThanCopy(Connection database) {
+    return comparison.isOlder(database) || comparison.lacksRows(database, Set.of());
   }
 
   /** Deletes the copy, for example because it holds rows that must no longer be stored. */
@@ -90,6 +156,9 @@ public final class RecoveryCopy {
   private void fill(
       Connection connection, Map<String, String> queriesByTable, String parameter, long pagesMax)
       throws SQLException {
+    // The database gets the number first, so that a crash cannot make it seem older than its copy.
+    int generation = CopyComparison.generationOf(connection) + 1;
+    execute(connection, "PRAGMA main.user_version=" + generation, "");
     execute(connection, "ATTACH ? AS copy", scratch.toAbsolutePath().toString());
     try (Statement statement = connection.createStatement()) {
       // Without a journal, a failed write would corrupt the attached file, and SQLite would report
@@ -97,6 +166,7 @@ public final class RecoveryCopy {
       statement.execute("PRAGMA copy.journal_mode=MEMORY");
       statement.execute("PRAGMA copy.synchronous=OFF");
       statement.execute("PRAGMA copy.max_page_count=" + pagesMax);
+      statement.execute("PRAGMA copy.user_version=" + generation);
       statement.execute(
           "CREATE TABLE copy.root_page AS SELECT name, rootpage, sql FROM main.sqlite_schema"
               + " WHERE type = 'table'");
@@ -121,8 +191,8 @@ public final class RecoveryCopy {
   }
 
   /**
-   * Opens the database. If it is damaged, this method sets it aside, and replaces it with one that
-   * has its readable rows. A table that was damaged also gets the rows of the copy.
+   * Opens the database. If it is damaged or missing, this method sets it aside, and replaces it
+   * with one that has its readable rows. A table that was damaged also gets the rows of the copy.
    *
    * @param corrections returns the statements that make the recovered rows safe to use, given the
    *     names of the tables that may have lost rows
@@ -132,18 +202,36 @@ public final class RecoveryCopy {
       List<String> schema,
       Function<Set<String>, List<String>> corrections)
       throws IOException {
-    if (StoredFiles.exists(recovered) && !StoredFiles.exists(file)) {
+    if (!StoredFiles.exists(file) && hasSchema(recovered)) {
       // The node stopped between the last two steps of a recovery.
       Files.move(recovered, file);
     }
+    NodeDatabase database;
     try {
-      return NodeDatabase.open(file, opener, schema);
+      database = NodeDatabase.open(file, _ -> openAndCompare(opener, schema), schema);
     } catch (DamagedDatabaseException _) {
       recover(schema, corrections);
       DatabaseDamage.setAside(file);
       Files.move(recovered, file);
-      return NodeDatabase.open(file, opener, schema);
+      isCopyUsedUp = true;
+      database = NodeDatabase.open(file, opener, schema);
     }
+    openedFileKey = fileKey();
+    return database;
+  }
+
+  /** Opens the database, and refuses it before the schema would create what it has lost. */
+  private Connection openAndCompare(NodeDatabase.Opener opener, List<String> schema)
+      throws SQLException, IOException {
+    if (isMissing(file)) {
+      throw new DamagedDatabaseException(file, null);
+    }
+    Connection connection = opener.open(file);
+    if (comparison.hasWrongDefinitions(connection, schema) || holdsLessThanCopy(connection)) {
+      connection.close();
+      throw new DamagedDatabaseException(file, null);
+    }
+    return connection;
   }
 
   private void recover(List<String> schema, Function<Set<String>, List<String>> corrections)
@@ -159,16 +247,10 @@ public final class RecoveryCopy {
       for (String each : schema) {
         statement.execute(each);
       }
-      Set<String> damagedTables = new HashSet<>();
-      for (String table : listTables(target)) {
-        if (!salvage(table, target)) {
-          damagedTables.add(table);
-          boolean _ = copyTable(copy, table, target);
-        }
-      }
-      for (String each : corrections.apply(damagedTables)) {
+      for (String each : corrections.apply(recoverRows(target))) {
         statement.execute(each);
       }
+      statement.execute("PRAGMA user_version=" + comparison.copyGeneration());
       target.commit();
     } catch (SQLException failure) {
       throw new IOException(
@@ -179,6 +261,35 @@ public final class RecoveryCopy {
           failure);
     } finally {
       Files.deleteIfExists(scratch);
+    }
+  }
+
+  /** Fills the new database, and returns the tables that may have lost rows. */
+  private Set<String> recoverRows(Connection target) throws SQLException, IOException {
+    List<String> tables = listTables(target);
+    Set<String> damagedTables = new HashSet<>();
+    for (String table : tables) {
+      if (!salvage(table, target)) {
+        damagedTables.add(table);
+        boolean _ = copyTable(copy, table, target, OnConflict.IGNORE);
+      }
+    }
+    boolean isOlder = isFileOlderThanCopy();
+    if (!isOlder && !comparison.lacksRows(target, damagedTables)) {
+      return damagedTables;
+    }
+    // Nothing shows what else is lost.
+    for (String table : tables) {
+      boolean _ = copyTable(copy, table, target, isOlder ? OnConflict.REPLACE : OnConflict.IGNORE);
+    }
+    return Set.copyOf(tables);
+  }
+
+  private boolean isFileOlderThanCopy() {
+    try (Connection damaged = openReadOnly(file)) {
+      return comparison.isOlder(damaged);
+    } catch (SQLException _) {
+      return false;
     }
   }
 
@@ -199,10 +310,10 @@ public final class RecoveryCopy {
   /** Copies a table from the damaged database, and returns whether it was intact. */
   private boolean salvage(String table, Connection target) throws SQLException, IOException {
     if (hasSchema(file)) {
-      return copyTable(file, table, target);
+      return copyTable(file, table, target, OnConflict.IGNORE);
     }
     byte[] firstPage = firstPageFor(table);
-    if (firstPage.length == 0) {
+    if (firstPage.length == 0 || !StoredFiles.exists(file)) {
       return false;
     }
     if (!StoredFiles.exists(scratch)) {
@@ -211,7 +322,7 @@ public final class RecoveryCopy {
     try (FileChannel channel = FileChannel.open(scratch, WRITE)) {
       channel.write(ByteBuffer.wrap(firstPage, 0, PAGE_BYTES).putInt(PAGE_COUNT_OFFSET, 0), 0);
     }
-    return copyTable(scratch, table, target);
+    return copyTable(scratch, table, target, OnConflict.IGNORE);
   }
 
   /** Copies all but the first page, which may lie on a sector that cannot be read. */
@@ -258,16 +369,20 @@ public final class RecoveryCopy {
     }
   }
 
-  private static boolean copyTable(Path from, String table, Connection target) throws SQLException {
+  private static boolean copyTable(
+      Path from, String table, Connection target, OnConflict onConflict) throws SQLException {
     if (!hasSchema(from)) {
       return false;
     }
     try (Connection source = openReadOnly(from)) {
-      return new TableSalvage(source, target, table).run();
+      return new TableSalvage(source, target, table, onConflict).run();
     }
   }
 
-  private static Connection openReadOnly(Path database) throws SQLException {
+  static Connection openReadOnly(Path database) throws SQLException {
+    if (!Files.exists(database)) {
+      throw new SQLException(database + " does not exist");
+    }
     SQLiteConfig config = new SQLiteConfig();
     config.setReadOnly(true);
     return DriverManager.getConnection("jdbc:sqlite:" + database, config.toProperties());

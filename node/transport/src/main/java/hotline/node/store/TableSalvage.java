@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * Copies the readable rows of one table from a database that may be damaged to an intact one. Rows
- * whose key is already present are left out. This class is not thread-safe.
+ * Copies the readable rows of one table from a database that may be damaged to an intact one. This
+ * class is not thread-safe.
  */
 final class TableSalvage {
   /** The number of row IDs that are tried singly in a damaged range, before the steps double. */
@@ -19,12 +19,20 @@ final class TableSalvage {
 
   private static final int DOUBLINGS_MAX = 40;
 
+  /** What happens to a row whose key the target already has. */
+  enum OnConflict {
+    IGNORE,
+    REPLACE
+  }
+
   private final Connection source;
   private final Connection target;
   private final String table;
+  private final OnConflict onConflict;
   private long lastRowId;
 
-  TableSalvage(Connection source, Connection target, String table) {
+  TableSalvage(Connection source, Connection target, String table, OnConflict onConflict) {
+    this.onConflict = onConflict;
     this.source = source;
     this.target = target;
     this.table = table;
@@ -36,6 +44,9 @@ final class TableSalvage {
    * @throws SQLException only if the target cannot be written
    */
   boolean run() throws SQLException {
+    if (columnCount(source) != columnCount(target)) {
+      return false;
+    }
     if (!canSelect("rowid")) {
       return copyRows("SELECT 0, * FROM " + table) && passesCheck();
     }
@@ -52,6 +63,15 @@ final class TableSalvage {
       lastRowId += 1L << Math.max(0, failures - SINGLE_STEPS_MAX);
     }
     return false;
+  }
+
+  /** Returns the number of the table's columns, or 0 if it cannot be read. */
+  private int columnCount(Connection database) {
+    try (PreparedStatement query = database.prepareStatement("SELECT * FROM " + table)) {
+      return query.getMetaData().getColumnCount();
+    } catch (SQLException _) {
+      return 0;
+    }
   }
 
   private boolean canSelect(String column) {
@@ -99,7 +119,8 @@ final class TableSalvage {
   private void insert(@Nullable Object[] values) throws WriteFailure {
     String marks = String.join(",", Collections.nCopies(values.length, "?"));
     try (PreparedStatement insert =
-        target.prepareStatement("INSERT OR IGNORE INTO " + table + " VALUES (" + marks + ")")) {
+        target.prepareStatement(
+            "INSERT OR %s INTO %s VALUES (%s)".formatted(onConflict, table, marks))) {
       for (int i = 0; i < values.length; i++) {
         insert.setObject(i + 1, values[i]);
       }

@@ -45,7 +45,8 @@ class RecoveryCopyTest {
       });
       int _ = database.executeUpdate("INSERT INTO flight VALUES ('KEPT'), ('DELETED')");
       long _ =
-          new RecoveryCopy(file).write(database, Map.of("flight", "SELECT * FROM main.flight"), "");
+          new RecoveryCopy(file, Map.of())
+              .write(database, Map.of("flight", "SELECT * FROM main.flight"), "");
       int _ = database.executeUpdate("DELETE FROM flight WHERE name = 'DELETED'");
       int _ = database.executeUpdate("INSERT INTO flight VALUES ('LATER')");
     }
@@ -53,7 +54,7 @@ class RecoveryCopyTest {
 
   private NodeDatabase open(Path database) throws IOException {
     damagedTables.clear();
-    return new RecoveryCopy(database)
+    return new RecoveryCopy(database, Map.of())
         .openOrRecover(
             FILE_OPENER,
             SCHEMA,

@@ -7,6 +7,9 @@ import hotline.api.auth.SignIn;
 import hotline.api.auth.Visitor;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
+import hotline.api.request.AlertRequest;
+import hotline.api.request.CallRequest;
+import hotline.api.request.KeepOutRequest;
 import hotline.api.request.MessageRequest;
 import hotline.api.request.Operations;
 import hotline.api.request.Request;
@@ -28,6 +31,28 @@ import java.util.function.UnaryOperator;
  * same paths, so one check serves both. Read-only queries require no right.
  */
 public final class Rights {
+  /**
+   * The only operations that an unconfirmed account may perform, if it has their rights. None of
+   * them lifts or narrows anything, or concerns a declared flight.
+   */
+  private static final List<Class<? extends Request>> UNCONFIRMED_OPERATIONS =
+      List.of(
+          MessageRequest.Send.class,
+          MessageRequest.Stop.class,
+          MessageRequest.AddDetails.class,
+          MessageRequest.Displayed.class,
+          MessageRequest.Accept.class,
+          MessageRequest.AcceptFlood.class,
+          MessageRequest.Answer.class,
+          KeepOutRequest.SendKeepOut.class,
+          AlertRequest.Accept.class,
+          AlertRequest.Warn.class,
+          CallRequest.class,
+          WatchRequest.Sounding.class);
+
+  /** Begins the text of every WARNING that lifts a STOP or DISTRESS. */
+  private static final String LIFTING_PREFIX = "LIFTED:";
+
   private Rights() {}
 
   /**
@@ -89,6 +114,9 @@ public final class Rights {
     if (right.isEmpty()) {
       return Optional.of(Denial.UNKNOWN_ACTION);
     }
+    if (visitor.unconfirmed() && needsConfirmedAccount(action)) {
+      return Optional.of(Denial.UNCONFIRMED);
+    }
     if (!visitor.hasRight(right.get()) && !isPermittedUrgentAnswer(visitor, action, line)) {
       Denial lasting = visitor.unconfirmed() ? Denial.UNCONFIRMED : Denial.WRONG_ROLE;
       return Optional.of(visitor.hasLost(right.get()) ? Denial.SIGN_IN_EXPIRED : lasting);
@@ -97,6 +125,20 @@ public final class Rights {
             && !mayHandOverWatch(visitor, line, action.targetName())
         ? Optional.of(Denial.NOT_ON_WATCH)
         : Optional.empty();
+  }
+
+  private static boolean needsConfirmedAccount(AttemptedAction action) {
+    boolean isTypedLifting =
+        hasRequestType(action, MessageRequest.Send.class)
+            && rightRequiredToSendMessage(action) != Right.URGENT
+            && action.field().apply("text").contains(LIFTING_PREFIX);
+    return isTypedLifting
+        || Operations.findMatch(action.path())
+            .map(match -> match.way().type())
+            .filter(type ->
+                UNCONFIRMED_OPERATIONS.stream().noneMatch(each -> each.isAssignableFrom(type)))
+            .filter(_ -> PageAct.forPath(action.path()).isEmpty())
+            .isPresent();
   }
 
   private static boolean isPermittedUrgentAnswer(

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param role the user's role; null if nobody is signed in
  * @param signIn the state of the sign-in, which limits the rights of the role
  * @param unconfirmed whether the account comes from a restored backup and awaits confirmation. Its
- *     user has at most the rights of an idle sign-in, and reads only alarms and urgent messages.
+ *     user has at most the rights of an idle sign-in, sees no declared flight, and lifts nothing.
  */
 public record Visitor(
     Way way, @Nullable String officer, @Nullable Role role, SignIn signIn, boolean unconfirmed) {

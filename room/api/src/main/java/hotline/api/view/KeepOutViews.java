@@ -127,7 +127,26 @@ public final class KeepOutViews {
       @Nullable List<String> flights,
       @Nullable KeepOutEffect affected,
       Sentence summary,
-      boolean senderExceedsLimit) {}
+      boolean senderExceedsLimit) {
+    /** Returns a copy for an unconfirmed account, which names no flight and no aircraft. */
+    public KeepOut withoutEffect() {
+      return new KeepOut(
+          id,
+          from,
+          own,
+          signed,
+          message,
+          area,
+          volumes,
+          period,
+          check,
+          stoppedBy,
+          null,
+          null,
+          affected == null ? summary : Sentence.of("keep-out.check.unconfirmed"),
+          senderExceedsLimit);
+    }
+  }
 
   /**
    * What a keep-out means for this party. It is never sent to another party.

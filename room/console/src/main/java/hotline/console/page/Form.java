@@ -133,6 +133,7 @@ public record Form(PageContext page, String id, String action, Set<String> field
         .map(refusal ->
             switch (refusal.code()) {
               case "sign-in-over" -> Template.of("part/lapsed", page);
+              case "unconfirmed" -> page.localise(refusal.sentence());
               case "not-your-watch" -> page.text("form.not-your-watch");
               default ->
                   role == null

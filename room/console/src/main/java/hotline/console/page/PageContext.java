@@ -58,6 +58,11 @@ public record PageContext(
         api, api, api.line(), request, result, state, false, new QueryCache(api));
   }
 
+  /** Returns a copy with another summary of the line. */
+  public PageContext withLine(Views.Line summary) {
+    return new PageContext(api, view, summary, request, result, screenState, hasAdminLinks, cache);
+  }
+
   /** Returns a copy whose navigation does or does not offer the administration pages. */
   public PageContext withAdminLinks(boolean offered) {
     return new PageContext(api, view, line, request, result, screenState, offered, cache);
@@ -299,7 +304,9 @@ public record PageContext(
 
   /** Returns the keep-outs in effect, newest first. A replay has none. */
   public List<KeepOutViews.KeepOut> keepOuts() {
-    return cache.keepOuts();
+    return visitor().unconfirmed()
+        ? cache.keepOuts().stream().map(KeepOutViews.KeepOut::withoutEffect).toList()
+        : cache.keepOuts();
   }
 
   /** Returns the keep-out with this id, if it is in effect. */

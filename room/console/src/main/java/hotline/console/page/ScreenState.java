@@ -30,6 +30,16 @@ public final class ScreenState {
   private final SequencedMap<String, List<String>> batches = new LinkedHashMap<>();
   private final SequencedMap<String, Message> answeredById = new LinkedHashMap<>();
   private final SequencedMap<String, AskedAircraft> askedByText = new LinkedHashMap<>();
+  private Set<String> silencedForUnconfirmed = Set.of();
+
+  /** Replaces the alarms that do not sound on the screens of unconfirmed accounts. */
+  public synchronized void silenceForUnconfirmed(Set<String> occurrences) {
+    silencedForUnconfirmed = occurrences;
+  }
+
+  public synchronized boolean isSilencedForUnconfirmed(String occurrence) {
+    return silencedForUnconfirmed.contains(occurrence);
+  }
 
   /** Remembers this party's message if it has an answer, because its item soon leaves the list. */
   public synchronized void observe(Message message) {

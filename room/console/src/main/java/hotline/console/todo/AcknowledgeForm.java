@@ -2,6 +2,7 @@ package hotline.console.todo;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
+import hotline.api.query.TodoApi;
 import hotline.api.query.TodoItem;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.MessagingViews;
@@ -28,13 +29,24 @@ public final class AcknowledgeForm {
                 page.screenState().keysRepresentedBy(item).stream(),
                 page.request().formField("joined").lines())
             .toList();
+    if (page.visitor().unconfirmed()) {
+      var all = TodoList.readListing(page, TodoApi.Patience.BRIEF).items();
+      items = UnconfirmedList.acknowledge(page, items, all);
+      if (items.isEmpty()) {
+        return acknowledged();
+      }
+    }
     Reply reply = page.api().submit(new TodoRequest.AcknowledgeItems(items, post, officer));
     if (reply.code().equals(RefusalCodes.TODO_ITEM_UNKNOWN)) {
-      return new FormResponse(FormResult.of(Reply.ok(Sentence.of("todo.accepted"))), "/");
+      return acknowledged();
     }
     boolean isMessage = reply.done() && item.matches(TodoItem.MESSAGE_ID_PREFIX + "[0-9a-f]+");
     return new FormResponse(
         FormResult.of(reply),
         isMessage ? "/messages/" + item.substring(TodoItem.MESSAGE_ID_PREFIX.length()) : "/");
+  }
+
+  private static FormResponse acknowledged() {
+    return new FormResponse(FormResult.of(Reply.ok(Sentence.of("todo.accepted"))), "/");
   }
 }

@@ -55,19 +55,28 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
 
   /** Reads the node's list, and adds the items that concern only this screen. */
   public static TodoList of(PageContext page, TodoApi.Patience patience) {
-    TodoApi.Listing listing = page.cache().todoListing(() -> page.api().todo().readList(patience));
+    TodoApi.Listing listing = readListing(page, patience);
+    List<TodoItem> all = listing.items();
+    boolean isUnconfirmed = page.visitor().unconfirmed();
+    List<TodoItem> items = new ArrayList<>(isUnconfirmed ? UnconfirmedList.shownAmong(all) : all);
     if (!page.isReplay() && !listing.incompleteTopics().contains(PagingTopic.CONFLICT)) {
-      page.cache().adoptOpenConflicts(conflictsOf(listing.items()));
+      page.cache().adoptOpenConflicts(conflictsOf(items));
     }
-    List<TodoItem> items = new ArrayList<>(listing.items());
     if (page.request().kept().getOrDefault(SOUND_TEST_FAILED_SESSION_KEY, "").equals("yes")) {
       items.add(
           TodoItem.of(ItemKind.SOUND_TEST_FAILED, "todo.deaf:", null, Sentence.of("todo.deaf"))
               .inSection(TodoSection.ACT_NOW));
     }
-    SignInItem.of(page).ifPresent(items::add);
+    SignInItem.of(page)
+        .map(item -> isUnconfirmed ? UnconfirmedList.withWithheldAlarms(page, item, all) : item)
+        .ifPresent(items::add);
     items.sort(UrgencyOrder.MOST_URGENT_FIRST);
     return of(page, items);
+  }
+
+  /** Reads the node's whole list once for each page, whatever the visitor may see of it. */
+  public static TodoApi.Listing readListing(PageContext page, TodoApi.Patience patience) {
+    return page.cache().todoListing(() -> page.api().todo().readList(patience));
   }
 
   static TodoList of(PageContext page, List<TodoItem> items) {
@@ -245,7 +254,9 @@ public record TodoList(List<TodoItem> items, AdviceMode adviceMode) {
 
   /** Returns the reminder that the area proximity warning is switched off, if it is. */
   public Html renderProximityOffReminder(PageContext page) {
-    return ItemCard.withErrorFallback(page, Template.of("todo/exclusions", page));
+    return page.visitor().unconfirmed()
+        ? Html.empty()
+        : ItemCard.withErrorFallback(page, Template.of("todo/exclusions", page));
   }
 
   public Html render(PageContext page) {

@@ -33,7 +33,7 @@ public final class FullDiskCopier {
         Files.move(Files.writeString(draft, String.valueOf(pages * PAGE_BYTES)), marker);
         try {
           long _ =
-              new RecoveryCopy(file)
+              new RecoveryCopy(file, Map.of())
                   .write(database, Map.of("flight", "SELECT * FROM main.flight"), "");
         } catch (DiskFullException _) {
           System.out.println(DatabaseDamage.isMarked(file) ? "DAMAGED" : "FULL");

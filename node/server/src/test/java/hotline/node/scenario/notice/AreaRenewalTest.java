@@ -19,6 +19,7 @@ import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -220,6 +221,7 @@ class AreaRenewalTest {
 
     line.stop(SOUTH);
     Files.copy(backup, privateDatabase(), StandardCopyOption.REPLACE_EXISTING);
+    SqliteDamage.deleteRecoveryCopy(privateDatabase());
     var _ = line.start(SOUTH);
     goTo(9, "12:00");
     assertThat(flights()).isEmpty();

@@ -15,6 +15,7 @@ import hotline.api.view.NoticeStatus;
 import hotline.node.config.Disclosure;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -210,6 +211,7 @@ class BroadFlightsTest {
       statement.execute("DROP TABLE private_volume");
       statement.execute("VACUUM");
     }
+    SqliteDamage.deleteRecoveryCopy(file);
     assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).doesNotContain("47.1234");
     var _ = line.start(TwoNodes.NORTH);
 
@@ -226,6 +228,7 @@ class BroadFlightsTest {
     String exact = declare(route("HAWK2", "FL160"));
     line.stop(TwoNodes.NORTH);
     Files.delete(line.dataFolder(TwoNodes.NORTH).resolve("private.db"));
+    SqliteDamage.deleteRecoveryCopy(line.dataFolder(TwoNodes.NORTH).resolve("private.db"));
     var _ = line.start(TwoNodes.NORTH);
 
     assertThat(amend(broad, amendment(broad, "FL120")).broad()).isNotNull();

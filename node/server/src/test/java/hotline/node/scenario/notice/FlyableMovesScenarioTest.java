@@ -24,6 +24,7 @@ import hotline.node.scenario.PlannerFixture;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.DtedWriter;
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -168,6 +169,9 @@ class FlyableMovesScenarioTest {
     int notices = line.south().notices().notices(false).size();
     line.awaitAllEntriesConfirmedAtSouth();
     line.stop(SOUTH);
+    if (sqlWhileStopped.length > 0) {
+      SqliteDamage.deleteRecoveryCopy(line.dataFolder(SOUTH).resolve("private.db"));
+    }
     try (var connection =
             DriverManager.getConnection(
                 "jdbc:sqlite:" + line.dataFolder(SOUTH).resolve("private.db"));

@@ -14,6 +14,7 @@ import hotline.node.own.PrivateStore;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -160,8 +161,10 @@ class GivenVolumesTest {
     var _ = line.start(TwoNodes.NORTH);
   }
 
-  private static void executeAtNorth(TwoNodes line, String... sql) throws SQLException {
+  private static void executeAtNorth(TwoNodes line, String... sql)
+      throws SQLException, IOException {
     Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
+    SqliteDamage.deleteRecoveryCopy(file);
     try (var connection = DriverManager.getConnection("jdbc:sqlite:" + file);
         var statement = connection.createStatement()) {
       for (String each : sql) {

@@ -16,6 +16,7 @@ import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
+import hotline.testkit.SqliteDamage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -174,6 +175,7 @@ class MinimaTest {
       awaitConflictOnBothNodes(line, "POSSIBLE");
       FlightViews.Conflict pair = line.north().conflicts().conflicts(false).getFirst();
       line.stop(NORTH);
+      SqliteDamage.deleteRecoveryCopy(line.dataFolder(NORTH).resolve("private.db"));
       try (NodeDatabase database =
           NodeDatabase.open(
               line.dataFolder(NORTH).resolve("private.db"),

@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damages North's private database while it has a flight that conflicts with one of South. */
 @GateTest
@@ -114,6 +116,39 @@ class PrivateDatabaseRecoveryTest {
     assertThat(warnings("volumes-lost")).isEmpty();
     assertThat(line.north().disclosures().disclosureGap().incompleteUntil())
         .isAfter(TwoNodes.START.plusSeconds(30));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void deletedDatabaseIsRecoveredAndDoesNotEmptyTheCopy(boolean whileRunning) throws IOException {
+    if (whileRunning) {
+      Files.delete(database);
+      line.runFor(Duration.ofSeconds(30));
+    } else {
+      line.stop(NORTH);
+      Files.delete(database);
+      restartNorth();
+    }
+
+    assertThatChecksGoOn();
+    assertThat(warnings("volumes-lost")).isEmpty();
+    assertThat(line.north().disclosures().disclosureGap().incompleteUntil()).isNotNull();
+
+    line.stop(NORTH);
+    SqliteDamage.zeroPages(database);
+    restartNorth();
+    assertThatChecksGoOn();
+  }
+
+  @Test
+  void logAdmitsItsGapEvenIfTheCopyIsDeletedToo() throws IOException {
+    line.stop(NORTH);
+    Files.delete(database);
+    Files.delete(copy);
+    restartNorth();
+
+    assertThat(warnings("volumes-lost")).hasSize(1);
+    assertThat(line.north().disclosures().disclosureGap().incompleteUntil()).isNotNull();
   }
 
   @Test

@@ -109,6 +109,7 @@ class LostDataTest extends OutageScenario {
       String reference = line.findNotice(line.north(), flight).reference();
       line.stop(NORTH);
       Files.delete(line.dataFolder(NORTH).resolve("private.db"));
+      SqliteDamage.deleteRecoveryCopy(line.dataFolder(NORTH).resolve("private.db"));
 
       LineApi north = line.start(NORTH).api();
       assertThat(textOf(awaitSound(north, warning("volumes-lost")))).contains(reference);
@@ -129,6 +130,7 @@ class LostDataTest extends OutageScenario {
           .until(() -> !line.north().notices().notices(false).isEmpty(), "the flight is recorded");
       line.stop(NORTH);
       Files.delete(line.dataFolder(NORTH).resolve("private.db"));
+      SqliteDamage.deleteRecoveryCopy(line.dataFolder(NORTH).resolve("private.db"));
       String alarm = awaitSound(line.start(NORTH).api(), warning("volumes-lost")).key();
 
       line.advanceClockMinutes(days * 24 * 60);

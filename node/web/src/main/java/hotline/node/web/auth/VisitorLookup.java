@@ -70,12 +70,11 @@ public final class VisitorLookup {
       return Optional.of(Visitor.ANYBODY);
     }
     return findAccount(session)
-        .map(account ->
-            Visitor.of(
-                account.officer(),
-                account.role(),
-                session.signIn(signInLifetime(account), clock.instant())))
-        .map(visitor -> restoreMark.isPresent() ? visitor.asUnconfirmed() : visitor);
+        .map(account -> {
+          SignIn signIn = session.signIn(signInLifetime(account), clock.instant());
+          Visitor visitor = Visitor.of(account.officer(), account.role(), signIn);
+          return restoreMark.restricts(account) ? visitor.asUnconfirmed() : visitor;
+        });
   }
 
   private Duration signInLifetime(Account account) {
