@@ -13,8 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Verifies bundles of the versions that are no longer written, as release 0.10.0 exported them.
- * Each has a text in which its version differs from the next. Never regenerate these files.
+ * Verifies bundles of the versions that are no longer written, as releases 0.10.0 and 0.11.0
+ * exported them. Each has a text in which its version differs from the next; that of version 5 is a
+ * track that the heading "Lon W84" has mirrored. Never regenerate these files.
  */
 class OlderBundlesTest {
   @ParameterizedTest
@@ -26,7 +27,8 @@ class OlderBundlesTest {
         "2-hidden-characters | report.html | FL⟦U+202E⟧013",
         "2-call | timeline.csv | ,north,CALL,",
         "2-tracks | tracks.geojson | [[47.05,8.3],[47.055,8.307]]",
-        "3-hemispheres | tracks.geojson | [[58.300000000,34.050000000]"
+        "3-hemispheres | tracks.geojson | [[58.300000000,34.050000000]",
+        "5-headings | tracks.geojson | [[-8.300000000,47.050000000]"
       })
   void bundleStillVerifies(String name, String derivedFile, String text) throws Exception {
     SortedMap<String, byte[]> files;
