@@ -1,16 +1,17 @@
-"""Writes the towns of GeoNames and the airports of airportsdata in the format of the class PlaceTable.
+"""Writes the towns of GeoNames and the airports of airports.py in the format of the class PlaceTable.
 
 Usage: places.py PYTHON_PACKAGES_FOLDER OUTPUT
 """
 
 import collections
-import csv
 import json
 import math
 import re
 import struct
 import sys
 import unicodedata
+
+import airports
 
 ZOOM_MAX = 13
 # The smallest population that is labelled at each zoom level. From level 9 on, any town may be.
@@ -63,21 +64,16 @@ def read_airports(folder, towns):
     for town in towns:
         key = without_accents(town["fields"][0]), town["fields"][1]
         population[key] = max(population[key], town["weight"])
-    with open(f"{folder}/airportsdata/airports.csv", encoding="utf-8") as file:
-        for airport in csv.DictReader(file):
-            icao = airport["icao"] if re.fullmatch("[A-Z]{4}", airport["icao"]) else ""
-            if not icao and not airport["iata"]:
-                continue
-            served = population[without_accents(airport["city"]), airport["country"]]
-            international = "International" in airport["name"]
-            major = international or served >= 150_000
-            yield {
-                "lat": float(airport["lat"]), "lng": float(airport["lon"]),
-                "elevation": round(float(airport["elevation"])),
-                "weight": (bool(airport["iata"]), international, served),
-                "zoom": 10 if not airport["iata"] else 8 if major else 9,
-                "fields": [" ".join(airport["name"].split()), airport["country"], "", icao, airport["iata"]],
-            }
+    for airport in airports.read(folder):
+        served = population[without_accents(airport["city"]), airport["country"]]
+        international = "International" in airport["name"]
+        major = international or served >= 150_000
+        yield {
+            "lat": airport["lat"], "lng": airport["lng"], "elevation": airport["elevation"],
+            "weight": (bool(airport["iata"]), international, served),
+            "zoom": 10 if not airport["iata"] else 8 if major else 9,
+            "fields": [" ".join(airport["name"].split()), airport["country"], "", airport["icao"], airport["iata"]],
+        }
 
 
 def thin_labels(places, width, height):
