@@ -227,14 +227,16 @@ public final class EnteredFlightViews {
     String where = String.join(" to ", entered.points()).strip();
     Function<InputReader, TypedRoute> parse = input -> TypedRoute.read(List.of(where), input);
     TypedRoute route = parse.apply(bands.input());
-    if (!route.points().stream().allMatch(point -> isOnRoute(point, volumes))) {
+    TimeInterval times = timesWithoutBuffer(volumes, terms);
+    boolean needsNames = needsNames(parse);
+    if (!route.points().stream().allMatch(point -> isOnRoute(point, volumes))
+        || (needsNames && !CorridorAxis.isCentredOn(route, times, volumes))) {
       return Optional.empty();
     }
-    TimeInterval times = timesWithoutBuffer(volumes, terms);
     return Optional.of(
         new EnteredFlight(
             where,
-            needsNames(parse),
+            needsNames,
             TermsService.toLatLngNanodegrees(route.points()),
             routeLevels(entered, volumes, movedFeet, bands),
             Micros.toInstant(times.startUs()),
