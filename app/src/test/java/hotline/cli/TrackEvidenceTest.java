@@ -53,6 +53,13 @@ class TrackEvidenceTest {
       </trkseg></trk></gpx>
       """;
 
+  private static final String WITH_DATUM =
+      """
+      time,Lat W84,Lon W84,callsign
+      HOUR:02:00Z,47.05,8.3,RLF21
+      HOUR:02:10Z,47.055,8.307,RLF21
+      """;
+
   @TempDir private static Path temp;
   private static TwoPartyLine line;
   private static Console north;
@@ -159,7 +166,8 @@ class TrackEvidenceTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {LONGITUDE_FIRST, GPX, WITH_LON + "HOUR:02:20Z,,,5000,RLF21\n"})
+  @ValueSource(
+      strings = {LONGITUDE_FIRST, GPX, WITH_DATUM, WITH_LON + "HOUR:02:20Z,,,5000,RLF21\n"})
   void previewPageAndBundleDrawTheSameTrack(String content) throws Exception {
     Path file = write(content);
     String firstFix = "47050000000,8300000000";
@@ -188,7 +196,7 @@ class TrackEvidenceTest {
         "time,lat,N/S,lon,E/W\nHOUR:02:00Z,34.05,S,58.3,W\nHOUR:02:10Z,34.05,S,58.31,W\n";
     seal(write(table), "track", "Log");
     Export chosen = export("--include-withheld");
-    assertThat(chosen.text("BUNDLE")).startsWith("hotline/5 ");
+    assertThat(chosen.text("BUNDLE")).startsWith("hotline/6 ");
     assertThat(chosen.text("derived/tracks.geojson")).contains("[[-58.300000000,-34.050000000]");
   }
 

@@ -104,7 +104,7 @@ func (b *bundle) listed() {
 	head, list, _ := strings.Cut(string(b.files["BUNDLE"]), "\n\n")
 	if !strings.HasPrefix(head, "hotline/1 incident bundle\n") && !strings.HasPrefix(head, "hotline/2 incident bundle\n") &&
 		!strings.HasPrefix(head, "hotline/3 incident bundle\n") && !strings.HasPrefix(head, "hotline/4 incident bundle\n") &&
-		!strings.HasPrefix(head, "hotline/5 incident bundle\n") {
+		!strings.HasPrefix(head, "hotline/5 incident bundle\n") && !strings.HasPrefix(head, "hotline/6 incident bundle\n") {
 		wrong("BUNDLE", "it is no bundle")
 	}
 	lines := strings.Split(strings.TrimSuffix(list, "\n"), "\n")

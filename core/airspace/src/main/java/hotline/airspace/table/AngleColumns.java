@@ -9,7 +9,13 @@ import java.util.regex.Pattern;
 
 /** The columns of one coordinate. The index of a part that the table lacks is -1. */
 record AngleColumns(
-    Axis axis, CoordinateHeading heading, int degrees, int minutes, int seconds, int hemisphere) {
+    Axis axis,
+    CoordinateHeading heading,
+    HeadingSign headingSign,
+    int degrees,
+    int minutes,
+    int seconds,
+    int hemisphere) {
   /** Matches a whole number, as a part of an angle that a further part may follow. */
   static final Pattern WHOLE = Pattern.compile("\\D{0,20}\\d{1,3}(?:[.,]0+)?\\D{0,20}");
 
@@ -19,7 +25,8 @@ record AngleColumns(
   private static final Pattern DECIMAL = Pattern.compile("\\d{1,3}\\.\\d+");
   private static final Pattern ANGLE =
       Pattern.compile(
-          "(?<before>\\p{L}[\\p{L}. ]*)?(?<sign>[-+]?)(?<number>\\.?\\d.*?)[ .]?(?<after>\\p{L}[\\p{L}. ]*)?");
+          "(?<before>\\p{L}[\\p{L}. ]*)?(?<sign>[-+]?)(?<number>\\.?\\d.*?)["
+              + " .]?(?<after>\\p{L}[\\p{L}. ]*)?");
 
   /**
    * One coordinate of a row.
@@ -31,6 +38,10 @@ record AngleColumns(
    */
   record Angle(String number, int sign, String word, boolean isSigned, String written) {}
 
+  AngleColumns withHemisphere(int column) {
+    return new AngleColumns(axis, heading, headingSign, degrees, minutes, seconds, column);
+  }
+
   /** Returns the last column that holds a number of this coordinate. */
   int lastNumber() {
     return Math.max(degrees, Math.max(minutes, seconds));
@@ -38,7 +49,7 @@ record AngleColumns(
 
   /** Returns whether the coordinate is more than what the cell of its degrees says. */
   boolean hasParts() {
-    return minutes >= 0 || seconds >= 0 || hemisphere >= 0 || heading.impliesNegative(axis);
+    return minutes >= 0 || seconds >= 0 || hemisphere >= 0 || headingSign == HeadingSign.NEGATIVE;
   }
 
   /** Reads the coordinate, or throws {@link BadInput}. */
@@ -63,12 +74,13 @@ record AngleColumns(
     String beside = Axis.toWord(value(cells, hemisphere));
     boolean isNegative = angle.group("sign").equals("-");
     String word = own.isEmpty() ? beside : own;
-    boolean isImplied = word.isEmpty() && heading.impliesNegative(axis);
+    boolean isImplied = word.isEmpty() && headingSign == HeadingSign.NEGATIVE;
     int sign = word.isEmpty() ? (isNegative || isImplied ? -1 : 1) : axis.signOf(word);
     if (sign == 0
         || (isNegative && sign > 0)
         || (!beside.isEmpty() && axis.signOf(beside) != sign)
-        || (word.isEmpty() && (heading.reversesSign() || (hemisphere >= 0 && !isNegative)))) {
+        || (word.isEmpty()
+            && (headingSign == HeadingSign.REVERSED || (hemisphere >= 0 && !isNegative)))) {
       throw new BadInput("table.hemisphere");
     }
     boolean isComplete = !hasParts() && !isNegative && own.matches("[nsew]");

@@ -65,8 +65,8 @@ public final class CoordinateColumns {
     this.isFree = isFree;
     this.isOnlyPosition = isOnlyPosition;
     taken.addAll(List.of(latitude, longitude));
-    angles.put(Axis.LATITUDE, findNumbers(Axis.LATITUDE, latitude));
-    angles.put(Axis.LONGITUDE, findNumbers(Axis.LONGITUDE, longitude));
+    angles.put(Axis.LATITUDE, findNumbers(Axis.LATITUDE, latitude, longitude));
+    angles.put(Axis.LONGITUDE, findNumbers(Axis.LONGITUDE, longitude, latitude));
     findHemispheres();
     List<Integer> ends = angles.values().stream().map(this::endOf).sorted().toList();
     unreadBetween = IntStream.of(ends.getFirst() + 1).filter(this::isAvailable).boxed().toList();
@@ -102,10 +102,11 @@ public final class CoordinateColumns {
     return angle.hemisphere() == angle.lastNumber() + 1 ? angle.hemisphere() : angle.lastNumber();
   }
 
-  private AngleColumns findNumbers(Axis axis, int degrees) {
+  private AngleColumns findNumbers(Axis axis, int degrees, int otherCoordinate) {
     int minutes = findFraction(axis, degrees, Meaning.MINUTES);
     int seconds = minutes < 0 ? -1 : findFraction(axis, minutes, Meaning.SECONDS);
-    return new AngleColumns(axis, table.meaning(degrees), degrees, minutes, seconds, -1);
+    HeadingSign sign = table.signOf(axis, degrees, otherCoordinate);
+    return new AngleColumns(axis, table.meaning(degrees), sign, degrees, minutes, seconds, -1);
   }
 
   /** Returns the column that subdivides a column of whole numbers, or -1. */
@@ -161,12 +162,7 @@ public final class CoordinateColumns {
         taken.addAll(beside.values());
       }
     }
-    found.forEach((axis, column) -> {
-      AngleColumns it = angle(axis);
-      angles.put(
-          axis,
-          new AngleColumns(axis, it.heading(), it.degrees(), it.minutes(), it.seconds(), column));
-    });
+    found.forEach((axis, column) -> angles.put(axis, angle(axis).withHemisphere(column)));
     for (Axis axis : Axis.values()) {
       boolean otherHasColumn =
           angle(axis.other()).hemisphere() >= 0
@@ -229,8 +225,8 @@ public final class CoordinateColumns {
    */
   public String textOf(IntFunction<String> cells) {
     requireNothingUnread(cells);
-    Angle lat = angle(Axis.LATITUDE).read(cells);
-    Angle lng = angle(Axis.LONGITUDE).read(cells);
+    Angle lat = read(Axis.LATITUDE, cells);
+    Angle lng = read(Axis.LONGITUDE, cells);
     boolean hasParts = angles.values().stream().anyMatch(AngleColumns::hasParts);
     // Alone, a Latin B may be the Cyrillic letter for east.
     if ((lng.word().equals("b") && !lat.word().matches("[kg]"))
@@ -252,10 +248,23 @@ public final class CoordinateColumns {
         hasParts
             || !lat.word().isEmpty()
             || SPACED.matcher(lat.number()).matches()
-            || SPACED.matcher(lng.number()).matches();
+            || SPACED.matcher(lng.number()).matches()
+            || (!table.isVersion5()
+                && angle(Axis.LATITUDE).heading().describesDigitsOf(lat.number())
+                && angle(Axis.LONGITUDE).heading().describesDigitsOf(lng.number()));
     return write(Axis.LATITUDE, lat, needsLetters)
         + ", "
         + write(Axis.LONGITUDE, lng, needsLetters);
+  }
+
+  private Angle read(Axis axis, IntFunction<String> cells) {
+    Angle angle = angle(axis).read(cells);
+    if (angle(axis).headingSign() == HeadingSign.UNCLEAR
+        && angle.word().isEmpty()
+        && angle.sign() > 0) {
+      throw new BadInput("table.heading-hemisphere", table.heading(degreesOf(axis)));
+    }
+    return angle;
   }
 
   /** Refuses an unread word between the coordinates, which may be a hemisphere in any language. */

@@ -45,13 +45,8 @@ final class CoordinateHeading {
               .map(it -> it.spellings.pattern())
               .collect(Collectors.joining("|", "(?:", "){1,2}")));
 
-  /** Matches a remark on the sign, as in "Lon (-W)" or "Lon (negative = west)". */
-  private static final Pattern SIGN_REMARK =
+  private static final Pattern VERSION_5_SIGN_REMARK =
       Pattern.compile("(?<!\\p{L})-|-(?![\\p{L}\\d])|neg|minus|отриц");
-
-  private static final Pattern REVERSED_SIGN_REMARK =
-      Pattern.compile(
-          "(\\+|positive)[ =]*(s|w|south|west)\\b|\\b(s|w|south|west)(\\+| (is )?positive)");
 
   private final String folded;
   private final List<String> words;
@@ -173,21 +168,26 @@ final class CoordinateHeading {
     return words.stream().anyMatch(word -> axis.signOf(word) == sign);
   }
 
-  /** Returns whether all values of a column lie in the south or the west, as under "Lat (°S)". */
-  boolean impliesNegative(Axis axis) {
-    // These letters are Turkish hemispheres, but can also distinguish two points.
+  /** Returns whether a number has the digits of a format in the heading, such as DDMMSS. */
+  boolean describesDigitsOf(String number) {
+    return words.stream()
+        .filter(word -> word.matches("d{2,3}mm(ss)?"))
+        .anyMatch(word -> number.matches("\\d{" + word.length() + "}(\\.\\d+)?"));
+  }
+
+  /** Returns the sign as in {@link TableSample#asInVersion5}. The result must never change. */
+  HeadingSign signInVersion5(Axis axis) {
     boolean isLabel =
         (words.contains("g") || words.contains("b"))
             && !folded.matches(".*(enlem|boylam).*\\(°?[gb]\\).*");
-    return hasSign(axis, -1)
-        && !hasSign(axis, 1)
-        && !isLabel
-        && !(has(Meaning.MINUTES) && words.contains("s"))
-        && !SIGN_REMARK.matcher(folded).find();
-  }
-
-  /** Returns whether the heading says that the south or the west is positive. */
-  boolean reversesSign() {
-    return REVERSED_SIGN_REMARK.matcher(folded).find();
+    boolean isNegative =
+        hasSign(axis, -1)
+            && !hasSign(axis, 1)
+            && !isLabel
+            && !(has(Meaning.MINUTES) && words.contains("s"))
+            && !VERSION_5_SIGN_REMARK.matcher(folded).find();
+    return HeadingSign.REVERSAL.matcher(folded).find()
+        ? HeadingSign.REVERSED
+        : isNegative ? HeadingSign.NEGATIVE : HeadingSign.USUAL;
   }
 }

@@ -27,12 +27,22 @@ public final class PositionColumns {
   /** The columns that hold a whole position in one cell. */
   private final List<Integer> cells;
 
+  /** Those of them whose headings mention the south or the west, as "Position (°S, °W)" does. */
+  private final List<Integer> cellsNeedingSigns;
+
   private final TableSample table;
 
   private PositionColumns(TableSample table, List<CoordinateColumns> pairs, List<Integer> cells) {
     this.table = table;
     this.pairs = List.copyOf(pairs);
     this.cells = cells;
+    cellsNeedingSigns =
+        cells.stream()
+            .filter(column ->
+                !table.isVersion5()
+                    && Stream.of(Axis.values())
+                        .anyMatch(axis -> table.signOf(axis, column, -1) != HeadingSign.USUAL))
+            .toList();
   }
 
   /** Returns the axes that a row of headings names. */
@@ -149,6 +159,10 @@ public final class PositionColumns {
         if (table.meaning(column).has(CoordinateHeading.Meaning.GRID)
             && text.chars().noneMatch(Character::isLetter)) {
           throw new BadInput("input.grid");
+        }
+        if (cellsNeedingSigns.contains(column)
+            && text.chars().noneMatch(it -> it == '-' || Character.isLetter(it))) {
+          throw new BadInput("table.hemisphere");
         }
         // A heading that is merged over two cells is missing above the second.
         if (column + 1 < table.width()

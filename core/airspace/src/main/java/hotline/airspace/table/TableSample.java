@@ -20,6 +20,7 @@ public final class TableSample {
   private final List<String> headings;
   private final List<CoordinateHeading> meanings;
   private final List<List<String>> values;
+  private final boolean isVersion5;
 
   /** Creates a sample. A column without a heading has the empty string. */
   public TableSample(List<String> headings, IntFunction<List<String>> valuesOfColumn) {
@@ -30,6 +31,22 @@ public final class TableSample {
             .mapToObj(column ->
                 valuesOfColumn.apply(column).stream().filter(TableSample::hasValue).toList())
             .toList();
+    isVersion5 = false;
+  }
+
+  private TableSample(TableSample original) {
+    headings = original.headings;
+    meanings = original.meanings;
+    values = original.values;
+    isVersion5 = true;
+  }
+
+  /**
+   * Returns this sample as version 5 of a bundle reads it, which takes almost any lone S or W in a
+   * heading for a hemisphere. It serves only to verify such bundles.
+   */
+  public TableSample asInVersion5() {
+    return new TableSample(this);
   }
 
   /** Samples the rows below a row of headings. The first of them may continue the headings. */
@@ -70,6 +87,17 @@ public final class TableSample {
 
   CoordinateHeading meaning(int column) {
     return meanings.get(column);
+  }
+
+  boolean isVersion5() {
+    return isVersion5;
+  }
+
+  /** Returns what the heading of a coordinate says about its sign. */
+  HeadingSign signOf(Axis axis, int column, int otherCoordinate) {
+    return isVersion5
+        ? meaning(column).signInVersion5(axis)
+        : HeadingSign.of(axis, heading(column), heading(otherCoordinate));
   }
 
   boolean hasValues(int column) {

@@ -43,7 +43,8 @@ class Version5ReaderTest {
     var checksum = new CRC32();
     checksum.update(
         files().stream()
-            .map(file -> Version4ReaderTest.describe(TrackReader.read(file)))
+            .map(
+                file -> Version4ReaderTest.describe(TrackReader.read(file, /* isVersion5= */ true)))
             .collect(Collectors.joining("\n"))
             .getBytes(UTF_8));
 

@@ -61,7 +61,7 @@ final class BundleTracks {
     ByteBuffer bytes = ByteBuffer.allocate((int) file.length());
     file.source().emit(bytes::put);
     return version.isAtLeast(BundleVersion.FIVE)
-        ? Optional.of(TrackReader.read(bytes.array()))
+        ? Optional.of(TrackReader.read(bytes.array(), version == BundleVersion.FIVE))
         : Version4Reader.read(bytes.array(), version == BundleVersion.THREE);
   }
 }

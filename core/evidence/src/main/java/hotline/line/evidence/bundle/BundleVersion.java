@@ -27,13 +27,16 @@ public enum BundleVersion {
    * This version reads tracks as the page of an incident does, including minutes and seconds in
    * their own columns. Its report shows who has declined to sign a finding.
    */
-  FIVE(5);
+  FIVE(5),
+
+  /** This version takes a hemisphere from the heading of a track only if it is unmistakable. */
+  SIX(6);
 
   /**
    * The only version that is written. The others remain so that their bundles verify. Until a
    * release has written it, further changes of the generated files can join this version.
    */
-  static final BundleVersion NEWEST = FIVE;
+  static final BundleVersion NEWEST = SIX;
 
   private final int number;
 

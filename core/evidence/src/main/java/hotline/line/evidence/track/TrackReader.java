@@ -26,6 +26,15 @@ public final class TrackReader {
   private TrackReader() {}
 
   public static EvidenceTrack read(byte[] file) {
+    return read(file, /* isVersion5= */ false);
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @param isVersion5 whether to read it as version 5 of a bundle does, in order to verify one
+   */
+  public static EvidenceTrack read(byte[] file, boolean isVersion5) {
     if (file.length > FILE_BYTES_MAX) {
       return TOO_LARGE;
     }
@@ -34,7 +43,7 @@ public final class TrackReader {
         EncodedText.of(file).map(EncodedText::choices).orElse(List.of("UTF-8")).stream()
             .map(encoding -> TextDecoder.decodeReplacing(file, Charset.forName(encoding)))
             .distinct()
-            .map(TrackReader::read)
+            .map(text -> readText(text, isVersion5))
             .filter(track -> track.form() != Form.UNKNOWN)
             .toList();
     if (readings.stream().map(EvidenceTrack::points).distinct().count() > 1) {
@@ -43,12 +52,12 @@ public final class TrackReader {
     return readings.isEmpty() ? UNKNOWN_FORMAT : readings.getFirst();
   }
 
-  private static EvidenceTrack read(String text) {
+  private static EvidenceTrack readText(String text, boolean isVersion5) {
     try {
       Optional<EvidenceTrack> track =
           GpxTrack.isGpx(text)
               ? Optional.of(GpxTrack.read(text, /* isVersion3= */ false))
-              : TrackTable.read(text);
+              : TrackTable.read(text, isVersion5);
       return track.orElse(UNKNOWN_FORMAT);
     } catch (TrackBuilder.SeveralAircraftException e) {
       return EvidenceTrack.unreadable(e.sentence(), Form.SEVERAL_TRACKS);

@@ -83,7 +83,7 @@ final class TrackTable {
    *
    * @throws BadInput if the table cannot be drawn
    */
-  static Optional<EvidenceTrack> read(String text) {
+  static Optional<EvidenceTrack> read(String text, boolean isVersion5) {
     List<String> start = text.lines().limit(HEADER_LINES_MAX + TableSample.ROWS_MAX).toList();
     int index =
         IntStream.range(0, Math.min(start.size(), HEADER_LINES_MAX))
@@ -101,7 +101,8 @@ final class TrackTable {
             start.stream().skip(index + 1L).flatMap(it -> layout.cells(it).stream()).toList());
     Optional<PositionColumns> positions =
         PositionColumns.find(
-            sample, column -> findRoles(List.of(sample.heading(column))).isEmpty());
+            isVersion5 ? sample.asInVersion5() : sample,
+            column -> findRoles(List.of(sample.heading(column))).isEmpty());
     Map<TrackColumn, List<String>> roles = findRoles(headings);
     if (positions.isPresent() && (roles.containsKey(TIME) || roles.containsKey(DATE))) {
       return Optional.of(new TrackTable(text, index, headings, positions.get()).readRows());

@@ -240,7 +240,7 @@ public class BundleTest {
     SortedMap<String, byte[]> files = Archive.unpack(archive);
     BundleCheck.Result intact = new BundleCheck(files, rootKeysByParty).run();
     assertThat(intact.fault()).isNull();
-    assertThat(readFileAsText(archive, "BUNDLE")).startsWith("hotline/5 incident bundle\n");
+    assertThat(readFileAsText(archive, "BUNDLE")).startsWith("hotline/6 incident bundle\n");
     assertThat(intact.accusations()).isEmpty();
     assertThat(intact.held()).anyMatch(each -> each.startsWith("1 volumes opened"));
     assertThat(readFileAsText(archive, "derived/report.html"))
