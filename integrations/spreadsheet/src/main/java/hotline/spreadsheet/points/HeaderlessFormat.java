@@ -24,13 +24,15 @@ enum HeaderlessFormat {
   /** GPSBabel's CSV differs only in the order of the two numbers. */
   GARMIN_POI("Garmin POI", "lon lat name");
 
+  static final Pattern SEEYOU_LATITUDE = Pattern.compile("\\d{4}\\.\\d+[NS]");
+
   private static final Pattern DEGREES = Pattern.compile("[-+]?\\d{1,3}([.,]\\d+)?");
   private static final Pattern DECIMAL = Pattern.compile("[-+]?\\d{1,3}[.,]\\d+");
   private static final Pattern NAVMAP_TYPE =
       Pattern.compile(
-          "Addon|Airport|Airstrip|Bookmark|Building|Cabin|Closed|DME|Flag|Helipad|History|Landform"
-              + "|Lighthouse|Location|Logbook|Marker|Mountain|NDB|Obstacle|Oil Platform|Other|POI"
-              + "|Park|Pin|Radio Range|Seaport|Settlement|TACAN|Unknown|VOR|VORDME|VORTAC|VRP|Water|Waypoint");
+          "Addon|Airport|Airstrip|Bookmark|Building|Cabin|Closed|DME|Flag|Helipad|History|Landform|Lighthouse|Location|Logbook|Marker|Mountain|NDB|Obstacle|Oil"
+              + " Platform|Other|POI|Park|Pin|Radio"
+              + " Range|Seaport|Settlement|TACAN|Unknown|VOR|VORDME|VORTAC|VRP|Water|Waypoint");
 
   /** Little Navmap exports at least this many columns, and reads files with fewer. */
   private static final int NAVMAP_COLUMNS = 12;
@@ -64,7 +66,7 @@ enum HeaderlessFormat {
             && most(rows, row -> hasDegrees.test(row) && DECIMAL.matcher(cell(row, lat)).matches())
             && rows.stream().noneMatch(row -> canOnlyBeLongitude(cell(row, lat)));
     return switch (this) {
-      case SEEYOU -> most(rows, row -> cell(row, lat).matches("\\d{4}\\.\\d+[NS]"));
+      case SEEYOU -> most(rows, row -> SEEYOU_LATITUDE.matcher(cell(row, lat)).matches());
       case LITTLE_NAVMAP ->
           isDecimal
               && rows.stream()

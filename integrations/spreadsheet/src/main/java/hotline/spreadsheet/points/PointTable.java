@@ -1,7 +1,6 @@
 package hotline.spreadsheet.points;
 
 import hotline.airspace.table.PointRow;
-import hotline.airspace.table.PositionColumns;
 import hotline.airspace.table.TableSample;
 import hotline.api.query.PointApi;
 import hotline.api.query.PointApi.ListedPoint;
@@ -25,9 +24,10 @@ import org.apache.commons.csv.CSVFormat;
  * A list of points as delimited text.
  *
  * @param rows every row below the headings, including those that cannot be used
+ * @param secondNames the second name of each point that has one, by its line
  * @param note how a list without the usual headings was read; otherwise empty
  */
-public record PointTable(List<PointRow> rows, Sentence note) {
+public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, Sentence note) {
   private static final int TITLE_ROWS_MAX = 100;
   private static final int LINES_MAX = 10 * PointApi.FILE_ROWS_MAX;
   private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
@@ -60,8 +60,7 @@ public record PointTable(List<PointRow> rows, Sentence note) {
         if (layout.isPresent()) {
           var records = new ListRecords(lines, separator, start.get(i).line());
           var _ = records.next(_ -> false);
-          return new PointTable(
-              readRows(records, layout.get(), start.get(i).cells()), layout.get().note);
+          return readRows(records, layout.get(), start.get(i).cells(), layout.get().note);
         }
       }
     }
@@ -76,8 +75,10 @@ public record PointTable(List<PointRow> rows, Sentence note) {
       Optional<ListLayout> layout =
           format == null ? Optional.empty() : ListLayout.of(format.headingsFor(sample), sample);
       if (format != null && layout.isPresent()) {
-        return new PointTable(
-            readRows(new ListRecords(lines, separator, 1), layout.get(), List.of()),
+        return readRows(
+            new ListRecords(lines, separator, 1),
+            layout.get().ragged(),
+            List.of(),
             Sentence.of("points.read-as", format.program));
       }
     }
@@ -96,10 +97,11 @@ public record PointTable(List<PointRow> rows, Sentence note) {
     return COMMENT.matcher(row.cells().getFirst()).matches();
   }
 
-  private static List<PointRow> readRows(
-      ListRecords records, ListLayout first, List<String> headings) {
+  private static PointTable readRows(
+      ListRecords records, ListLayout first, List<String> headings, Sentence note) {
     List<PointRow> rows = new ArrayList<>();
     List<List<String>> names = new ArrayList<>();
+    Map<Integer, String> secondNames = new HashMap<>();
     ListLayout layout = first;
     for (var next = records.next(layout::isPoint);
         next.isPresent();
@@ -119,7 +121,7 @@ public record PointTable(List<PointRow> rows, Sentence note) {
           layout = first;
           continue;
         }
-        if (!rows.isEmpty() && beginsOtherTable(record, headings)) {
+        if (!rows.isEmpty() && first.endsAt(record.cells(), headings)) {
           // The rows of a further table must not be read by the columns of this one.
           layout = ListLayout.OTHER_TABLE;
           row = layout.read(record.line(), "", record.cells());
@@ -132,16 +134,11 @@ public record PointTable(List<PointRow> rows, Sentence note) {
       }
       rows.add(row);
       names.add(given);
+      if (layout.hasNameAndCode(record.cells())) {
+        secondNames.put(record.line(), given.get(1));
+      }
     }
-    return chooseNames(rows, names);
-  }
-
-  private static boolean beginsOtherTable(Row row, List<String> headings) {
-    return PositionColumns.areNamedIn(row.cells())
-        || (row.filledCount() > 1
-            && headings.stream()
-                .anyMatch(
-                    it -> !it.isEmpty() && row.cells().stream().anyMatch(it::equalsIgnoreCase)));
+    return new PointTable(chooseNames(rows, names), secondNames, note);
   }
 
   private static boolean mayBeHeading(String cell) {

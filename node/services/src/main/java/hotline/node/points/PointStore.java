@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * never used or overwritten. This class is thread-safe.
  */
 public final class PointStore {
-  private static final long FILE_BYTES_MAX = 32 << 20;
+  private static final long FILE_BYTES_MAX = 64 << 20;
 
   /** The content of the file. Release 0.10.0 wrote no checksum. */
   record Stored(List<ListedPlace> places, @Nullable Long checksum) {

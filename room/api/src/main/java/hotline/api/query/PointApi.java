@@ -9,13 +9,14 @@ import java.util.List;
  * be read causes a {@code RefusedException}.
  */
 public interface PointApi {
-  int POINTS_MAX = 40_000;
+  /** The limits admit the whole list of OurAirports, which had 74,000 rows and 10 MiB in 2022. */
+  int POINTS_MAX = 100_000;
 
   /** The number of positions that one name can have. */
   int NAMESAKES_MAX = 50;
 
-  int FILE_ROWS_MAX = 60_000;
-  int FILE_BYTES_MAX = 8 << 20;
+  int FILE_ROWS_MAX = 120_000;
+  int FILE_BYTES_MAX = 16 << 20;
 
   /** The course of a stretch that has no bend. */
   String STRAIGHT = "DCT";

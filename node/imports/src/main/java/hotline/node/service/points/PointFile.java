@@ -2,6 +2,7 @@ package hotline.node.service.points;
 
 import hotline.airspace.table.PointRow;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
 import hotline.api.query.PointApi;
 import hotline.api.query.PointApi.PointSource;
 import hotline.formats.UnsupportedFormats;
@@ -72,16 +73,20 @@ record PointFile(List<ListedPlace> places, Sentence notes) {
   static PointFile read(byte[] unicode, Instant now) {
     PointTable table =
         XmlPoints.read(unicode, PointApi.FILE_ROWS_MAX)
-            .map(rows -> new PointTable(rows, Sentence.EMPTY))
+            .map(rows -> new PointTable(rows, Map.of(), Sentence.EMPTY))
             .orElseGet(() -> PointTable.read(unicode));
     List<PointRow> unusable = new ArrayList<>();
     List<Map.Entry<PointRow, ListedPlace>> read = new ArrayList<>();
     for (PointRow row : table.rows()) {
+      Optional<ListedPlace> second = underSecondName(row, table, now);
       try {
         read.add(Map.entry(row, toPlace(row, now)));
       } catch (BadInput e) {
-        unusable.add(PointRow.unusable(row.line(), row.name(), e.sentence()));
+        if (second.isEmpty()) {
+          unusable.add(PointRow.unusable(row.line(), row.name(), e.sentence()));
+        }
       }
+      second.ifPresent(place -> read.add(Map.entry(row, place)));
     }
     Predicate<ListedPlace> isTooFrequent =
         PointList.isTooFrequentIn(read.stream().map(Map.Entry::getValue).toList());
@@ -100,6 +105,15 @@ record PointFile(List<ListedPlace> places, Sentence notes) {
       throw new BadInput(Sentence.of("points.empty-file").followedBy(describe(unusable)));
     }
     return new PointFile(places, table.note().followedBy(describe(unusable)));
+  }
+
+  /** Returns the point of a row under its second name, if it has one that is usable and differs. */
+  private static Optional<ListedPlace> underSecondName(
+      PointRow row, PointTable table, Instant now) {
+    return Optional.ofNullable(table.secondNames().get(row.line()))
+        .filter(name -> !name.equalsIgnoreCase(row.name()))
+        .map(name -> new PointRow(row.line(), name, row.position(), row.via(), row.fault()))
+        .flatMap(named -> Typed.of(() -> toPlace(named, now)).asOptional());
   }
 
   private static ListedPlace toPlace(PointRow row, Instant now) {
