@@ -261,7 +261,7 @@ class OwnPointsTest {
     try (TwoNodes own = new TwoNodes(folder).start()) {
       String file =
           IntStream.range(0, PointApi.POINTS_MAX)
-              .mapToObj(i -> "P%d,%d.%03d,8.5,\n".formatted(i, 30 + i / 1_000, i % 1_000))
+              .mapToObj(i -> "P%d,%d.%04d,8.5,\n".formatted(i, 30 + i / 10_000, i % 10_000))
               .collect(Collectors.joining("", "name,lat,lon,via\nP1 G5 P2,,,DCT\n", ""));
       assertSucceeded(own.north().submit(new PointRequest.Load(file.getBytes(UTF_8), null, null)));
       assertThat(own.north().submit(new PointRequest.Save("MORE", "47N 8E")).sentence().key())
@@ -269,11 +269,11 @@ class OwnPointsTest {
       assertSucceeded(
           own.south()
               .submit(new PointRequest.Load(own.north().points().exportPoints(), null, null)));
-      assertThat(own.south().points().listedPoints("", 0, 50_000).points())
+      assertThat(own.south().points().listedPoints("", 0, 200_000).points())
           .map(ListedPoint::text)
           .hasSize(PointApi.POINTS_MAX + 1)
           .isEqualTo(
-              own.north().points().listedPoints("", 0, 50_000).points().stream()
+              own.north().points().listedPoints("", 0, 200_000).points().stream()
                   .map(ListedPoint::text)
                   .toList());
 
