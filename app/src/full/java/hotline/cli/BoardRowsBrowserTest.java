@@ -103,7 +103,7 @@ class BoardRowsBrowserTest {
       assertReadable(desk.navigateTo("/flights"), "rows-day-" + code);
       Assertions.assertThat(desk.locateAll("#table > .board .where > :first-child").allInnerTexts())
           .hasSize(24)
-          .noneMatch(route -> route.matches(".*\\d.*"));
+          .noneMatch(route -> route.matches(".*\\d(\\.\\d|'[NS]).*"));
 
       for (String callSign : List.of("REAP51", "VIPER21", "HAWK14", "RLF37")) {
         desk.navigateTo("/flights").click(name(desk, callSign));
@@ -162,7 +162,7 @@ class BoardRowsBrowserTest {
       desk.navigateTo("/flights");
       assertThat(row(desk, "VIPER21").locator(".where")).containsText("Orbit at Chur");
       assertThat(row(desk, "DUST41").locator(".where")).containsText("Schwyz and back");
-      assertThat(row(desk, "RLF32").locator(".where")).containsText("Bern–Samedan");
+      assertThat(row(desk, "RLF32").locator(".where")).containsText("LSZB–LSZS");
 
       desk.locateAll("#table > .board .paging a").focus();
       assertThat(name(desk.pressKey("Tab"), "REAP51")).isFocused();

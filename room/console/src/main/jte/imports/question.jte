@@ -13,15 +13,18 @@
   <input name="${name}" form="import-answers" value="${typed}" maxlength="${isPoint ? 80 : SortieSetting.VALUE_LENGTH_MAX}" dir="auto"
          aria-label="${title}" placeholder="${isPoint ? page.text("review.position") : null}">
 `;}
+!{gg.jte.Content remember = @`
+  <label>
+    <input type="checkbox" name="${PointPage.REMEMBER_FIELD}" form="import-answers" value="${question.setting()}"
+           checked="${!form.isRedisplayed() || !page.request().form().containsKey(name) ? PointPage.isRememberedByDefault(question) : page.request().form().getOrDefault(PointPage.REMEMBER_FIELD, java.util.List.of()).contains(question.setting())}">
+    ${page.text("review.remember")}
+  </label>
+`;}
 <div role="group" aria-label="${title}">
   <b>${title}</b>
   @if(choices.isEmpty())
     ${field}
-    <label>
-      <input type="checkbox" name="${PointPage.REMEMBER_FIELD}" form="import-answers" value="${question.setting()}"
-             checked="${!form.isRedisplayed() || page.request().form().getOrDefault(PointPage.REMEMBER_FIELD, java.util.List.of()).contains(question.setting())}">
-      ${page.text("review.remember")}
-    </label>
+    ${remember}
     <button class="btn" form="import-answers">${page.text("review.use")}</button>
   @else
     @for(int i = 0; i < choices.size(); i++)
@@ -30,6 +33,7 @@
       <button class="btn" name="${name}" form="import-answers" value="${choice.answer()}" title="${page.localise(choice.title())}"
               data-letter="${letter}" data-lat="${choice.latLng().getFirst()}" data-lng="${choice.latLng().getLast()}"><span><bdi>${letter}</bdi>: ${page.localise(choice.town())}</span></button>
     @endfor
+    ${remember}
     <details open="${!typed.isEmpty()}">
       <summary>${page.text("review.elsewhere")}</summary>
       ${field}

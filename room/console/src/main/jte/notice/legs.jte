@@ -3,6 +3,7 @@
 @import hotline.console.present.SortieLegs
 @param hotline.console.page.PageContext page
 @param hotline.api.view.EnteredSortie sortie
+!{var names = page.api().fieldReader().placeNames();}
 <div class="scroll">
   <table id="legs">
     <thead><tr>@for(String heading : page.textColumns("sortie.legs.columns"))<th>${heading}</th>@endfor</tr></thead>
@@ -16,7 +17,7 @@
               case TRANSIT -> "sortie.leg.transit";
               case STAY -> "sortie.leg.stay";
               case LANDING -> "sortie.leg.landing";
-            }, Format.userText(leg.place()))}
+            }, page.localise(names.nameWithCoordinates(leg.place())))}
           </td>
           <td>${Format.isolateValue(leg.isAirborne() ? leg.level() : leg.detail())}</td>
           <td>@if(leg.isAirborne())${Format.isolateValue(leg.detail())}@endif</td>

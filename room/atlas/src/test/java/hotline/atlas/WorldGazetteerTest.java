@@ -136,6 +136,10 @@ class WorldGazetteerTest {
           FRI        | false | 46.78 | 7.22  | 46.78
           FRI        | true  | 46.78 | 7.22  | 46.78
           BERLIN     | true  | 47.3  | 8.3   | 47.3
+          GENF       | false | 5.5   | 31.0  | 5.5
+          BOR        | false | 6.188 | 31.6  | 6.188
+          BUCHS      | true  | 47.17 | 9.48  | 47.17
+          GENEVA     | false | 41.0  | -85.0 |
           """)
   void ownPointAndItsNamesakesAreAskedAboutUnlessOnlyOneCanBeMeant(
       String name, boolean hasArea, double lat, double lng, @Nullable Double meant) {

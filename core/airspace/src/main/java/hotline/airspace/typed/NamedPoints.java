@@ -109,7 +109,8 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   }
 
   /**
-   * Looks up a name in all sources. No source hides another.
+   * Looks up a name in all sources. An own point that lies at one of several towns of its name says
+   * which of them the party means. Otherwise no source hides another.
    *
    * @param agreed the position that the terms give it
    * @throws BadInput if the name is ambiguous or distant
@@ -119,21 +120,46 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
     if (listed.isEmpty()) {
       return findInGazetteer(name);
     }
-    // A distant town yields only to a point that is known to lie where the party flies.
+    List<Landmark> namesakes = gazetteer.find(name);
     List<Landmark> rivals =
-        gazetteer.find(name).stream()
-            .filter(place ->
-                isLocal(place.position())
-                    || distanceToNearestMm(place.position(), listed) <= RIVAL_RANGE_MM
-                    || (place.code().isEmpty() && listed.stream().noneMatch(this::isWhereFlown)))
-            .toList();
+        namesakes.stream().filter(place -> isRival(place, name, listed)).toList();
+    if (agreed.isEmpty() && listed.size() == 1) {
+      Position own = listed.getFirst();
+      if (namesakes.stream().anyMatch(place -> place.position().distanceMm(own) <= sameMm(place))
+          && (rivals.stream().map(Landmark::position).noneMatch(this::isWhereFlown)
+              || isWhereFlown(own))) {
+        return Optional.of(own);
+      }
+    }
     return Optional.of(choose(name, agreed, rivals));
+  }
+
+  /**
+   * Returns whether a town or an airport can be meant instead of the listed points of a name. A
+   * distant town counts only by its main name, so the point KILO is not questioned against Kiel,
+   * and only if no listed point is known to lie where the party flies.
+   */
+  private boolean isRival(Landmark place, String name, List<Position> listed) {
+    Position at = place.position();
+    return distanceToNearestMm(at, listed) <= RIVAL_RANGE_MM
+        || (isLocal(at) && (party == null || isWhereFlown(at)))
+        || (place.code().isEmpty()
+            && TypedBearing.withoutAccents(place.name()).equals(TypedBearing.withoutAccents(name))
+            && listed.stream().noneMatch(point -> isInArea(point) || isNearPositionInUse(point)));
+  }
+
+  private static long sameMm(Landmark place) {
+    return place.code().isEmpty() ? SAME_TOWN_MM : SAME_PLACE_MM;
   }
 
   private boolean isWhereFlown(Position position) {
     return (party != null && party.isInArea() != null)
         ? isInArea(position)
-        : centres().stream().anyMatch(each -> each.distanceMm(position) <= RIVAL_RANGE_MM);
+        : isNearPositionInUse(position);
+  }
+
+  private boolean isNearPositionInUse(Position position) {
+    return centres().stream().anyMatch(each -> each.distanceMm(position) <= RIVAL_RANGE_MM);
   }
 
   /**
@@ -150,8 +176,7 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
     }
     for (Landmark place : namesakes) {
       if (agreed.filter(at -> at.distanceMm(place.position()) <= SAME_AS_AGREED_MM).isEmpty()) {
-        addIfApart(
-            distinct, candidateFor(place), place.code().isEmpty() ? SAME_TOWN_MM : SAME_PLACE_MM);
+        addIfApart(distinct, candidateFor(place), sameMm(place));
       }
     }
     return distinct.size() == 1

@@ -109,7 +109,7 @@ public final class TypedBearing {
         : new BadInput("input.point-unknown", String.join(", ", names));
   }
 
-  private static String withoutAccents(String name) {
+  static String withoutAccents(String name) {
     return ACCENT_PATTERN
         .matcher(Normalizer.normalize(TextNormaliser.normalise(name), Normalizer.Form.NFD))
         .replaceAll("");

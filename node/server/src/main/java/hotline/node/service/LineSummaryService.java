@@ -93,7 +93,8 @@ final class LineSummaryService implements NodeQueries.LineSummaryQueries {
             context
                 .terms()
                 .map(terms -> ConditionWording.describeAdmitted(band, terms))
-                .orElse(Sentence.EMPTY));
+                .orElse(Sentence.EMPTY),
+        context.ownPoints()::nearestPoint);
   }
 
   @Override

@@ -3,19 +3,27 @@ package hotline.node.points;
 import hotline.airspace.Position;
 import hotline.airspace.typed.Typed;
 import hotline.api.query.PointApi;
+import hotline.api.query.PointApi.PointSource;
 import hotline.text.BadInput;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of the party's list. A name can have several positions, because the names of beacons
@@ -30,9 +38,20 @@ public final class PointList {
 
   private static final int STRETCHES_MAX = 5_000;
 
+  /** The square degrees of a large country. */
+  private static final int REGION_SQUARES_MAX = 150;
+
+  /** The shortest length of a degree of latitude, so that a search misses no point. */
+  private static final double DEGREE_MIN_MM = 110_574_000;
+
   private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
   private final SortedMap<String, List<ListedPlace>> placesByName;
+
+  /** Built on first use, because a party that types names seldom looks up a position. */
+  private volatile @Nullable NavigableMap<Long, List<ListedPlace>> pointsByLatitude;
+
+  private volatile @Nullable List<Position> region;
 
   private PointList(SortedMap<String, List<ListedPlace>> placesByName) {
     this.placesByName = placesByName;
@@ -78,6 +97,73 @@ public final class PointList {
     return named(name).stream()
         .filter(each -> !each.isStretch() && each.positions().contains(position))
         .findFirst();
+  }
+
+  /** Returns the name and the position of the nearest point within a distance, if any. */
+  public Optional<Map.Entry<String, Position>> nearestPoint(Position at, long rangeMm) {
+    long lat = at.latNanodegrees();
+    long range = (long) Math.ceil(1e9 * rangeMm / DEGREE_MIN_MM);
+    double cosine = Math.cos(Math.toRadians(lat / 1e9));
+    ToDoubleFunction<Position> planarDistance =
+        point ->
+            Math.hypot(
+                (double) (point.latNanodegrees() - lat),
+                cosine
+                    * Math.IEEEremainder(
+                        (double) (point.lngNanodegrees() - at.lngNanodegrees()), 360e9));
+    return pointsByLatitude().subMap(lat - range, true, lat + range, true).values().stream()
+        .flatMap(List::stream)
+        .map(each -> Map.entry(each.name(), each.positions().getFirst()))
+        .min(Comparator.comparingDouble(each -> planarDistance.applyAsDouble(each.getValue())))
+        .filter(each -> each.getValue().distanceMm(at) <= rangeMm);
+  }
+
+  /**
+   * Returns positions that show where the party flies: one for each square degree with a point. A
+   * list that covers a continent shows nothing, so only its entered points then count.
+   */
+  public List<Position> region() {
+    List<Position> positions = region;
+    if (positions == null) {
+      positions = onePerSquareDegree(points());
+      if (positions.size() > REGION_SQUARES_MAX) {
+        positions = onePerSquareDegree(points().filter(each -> each.source() != PointSource.FILE));
+      }
+      region = positions;
+    }
+    return positions;
+  }
+
+  private static List<Position> onePerSquareDegree(Stream<ListedPlace> points) {
+    Map<List<Long>, Position> bySquare = new LinkedHashMap<>();
+    points
+        .map(each -> each.positions().getFirst())
+        .forEach(at ->
+            bySquare.putIfAbsent(
+                List.of(
+                    Math.floorDiv(at.latNanodegrees(), 1_000_000_000L),
+                    Math.floorDiv(at.lngNanodegrees(), 1_000_000_000L)),
+                at));
+    return List.copyOf(bySquare.values());
+  }
+
+  private NavigableMap<Long, List<ListedPlace>> pointsByLatitude() {
+    NavigableMap<Long, List<ListedPlace>> index = pointsByLatitude;
+    if (index == null) {
+      index =
+          points()
+              .collect(
+                  Collectors.groupingBy(
+                      each -> each.positions().getFirst().latNanodegrees(),
+                      TreeMap::new,
+                      Collectors.toList()));
+      pointsByLatitude = index;
+    }
+    return index;
+  }
+
+  private Stream<ListedPlace> points() {
+    return placesByName.values().stream().flatMap(List::stream).filter(each -> !each.isStretch());
   }
 
   /** Returns a stretch in the direction of flight, whichever direction the list has. */

@@ -41,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class FieldReader {
   private final InputReader input;
   private final BandReader bands;
+  private final PlaceNames.OwnPoints ownPoints;
 
   private final Consumer<Map<String, String>> aircraftValidator;
   private final Function<HeightBand, Sentence> admittedLevels;
@@ -55,7 +56,9 @@ public final class FieldReader {
   public FieldReader(
       BandReader bands,
       Consumer<Map<String, String>> aircraftValidator,
-      Function<HeightBand, Sentence> admittedLevels) {
+      Function<HeightBand, Sentence> admittedLevels,
+      PlaceNames.OwnPoints ownPoints) {
+    this.ownPoints = ownPoints;
     this.admittedLevels = admittedLevels;
     this.aircraftValidator = aircraftValidator;
     this.bands = bands;
@@ -64,7 +67,7 @@ public final class FieldReader {
 
   /** Creates a reader that does not know the terms. */
   public FieldReader(BandReader bands, Consumer<Map<String, String>> aircraftValidator) {
-    this(bands, aircraftValidator, _ -> Sentence.EMPTY);
+    this(bands, aircraftValidator, _ -> Sentence.EMPTY, PlaceNames.OwnPoints.NONE);
   }
 
   /** Creates a reader that knows neither the geoid nor the terrain. */
@@ -90,6 +93,11 @@ public final class FieldReader {
   /** Returns the reader that searches for places and describes positions. */
   public PlaceReader placeReader() {
     return new PlaceReader(input);
+  }
+
+  /** Returns the names for the places of this party's flights. */
+  public PlaceNames placeNames() {
+    return new PlaceNames(input, ownPoints);
   }
 
   public Area parseArea(List<String> lines) {

@@ -3,7 +3,6 @@ package hotline.api.input;
 import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Landmark;
-import hotline.airspace.typed.PlaceDirectory;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
@@ -14,24 +13,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Searches for places, and describes positions by the named points and towns near them. */
+/**
+ * Searches for places, and describes positions by the named points and towns near them. No
+ * description uses an own point, so all parties read the same words.
+ */
 public final class PlaceReader {
   /** Within this distance, a named point is preferred, because the parties agreed on its name. */
   private static final long NAMED_POINT_RANGE_MM = 15 * TypedDistance.NAUTICAL_MILE_MM;
-
-  /** A position this close to a place counts as being at it. */
-  private static final long AT_PLACE_MM = 3 * TypedDistance.NAUTICAL_MILE_MM;
-
-  private static final long SERVED_TOWN_MM = 15 * TypedDistance.NAUTICAL_MILE_MM;
-
-  private static final Pattern AIRPORT_KIND =
-      Pattern.compile(" (?:International |Regional |Military )?(?:Air ?[Bb]ase|Airport|Airfield)$");
 
   private final InputReader input;
 
@@ -45,14 +35,6 @@ public final class PlaceReader {
    * @param text what to type into a form to denote this place
    */
   public record Found(String title, String text, long latNanodegrees, long lngNanodegrees) {}
-
-  /**
-   * The name of a place in a word or two.
-   *
-   * @param isNearby whether the position is only near the place
-   * @param country the country of the town or airport at exactly this position, or else empty
-   */
-  public record ShortName(String text, boolean isNearby, String country) {}
 
   /**
    * One meaning of an ambiguous name.
@@ -148,7 +130,7 @@ public final class PlaceReader {
   public Sentence describePosition(long latNanodegrees, long lngNanodegrees) {
     Position at = new Position(latNanodegrees, lngNanodegrees);
     return nearestNamedPlace(at)
-        .map(place -> describeFrom(place.getKey(), place.getValue(), at))
+        .map(place -> describeFrom(place, at))
         .orElseGet(() -> Sentence.verbatim(TypedPosition.readable(at)));
   }
 
@@ -163,76 +145,30 @@ public final class PlaceReader {
     return found(place.getKey(), TypedPosition.readable(place.getValue()), place.getValue());
   }
 
-  /**
-   * Returns the name of the point, town or airport at a position, or else of the named point or
-   * town near it. The result is empty if none is near.
-   */
-  public Optional<ShortName> shortName(long latNanodegrees, long lngNanodegrees) {
-    Position at = new Position(latNanodegrees, lngNanodegrees);
-    return nearestNamedPoint(at)
-        .filter(point -> point.getValue().equals(at))
-        .map(Map.Entry::getKey)
-        .or(() ->
-            input.gazetteer().flatMap(all -> all.at(at).map(place -> shortNameOf(place, all))))
-        .map(name ->
-            new ShortName(
-                name,
-                false,
-                input.gazetteer().flatMap(all -> all.at(at)).map(Landmark::country).orElse("")))
-        .or(() ->
-            nearestNamedPlace(at, PlaceDirectory::nearestTown)
-                .map(place ->
-                    new ShortName(
-                        place.getKey(), place.getValue().distanceMm(at) > AT_PLACE_MM, "")));
-  }
-
-  /**
-   * Names an airport by the town with which its name begins, as "Bern" for "Bern Belp Airport". An
-   * airport with any other long name is given by its code.
-   */
-  private static String shortNameOf(Landmark place, PlaceDirectory directory) {
-    if (place.code().isEmpty()) {
-      return place.name();
-    }
-    List<String> words =
-        List.of(AIRPORT_KIND.matcher(place.name()).replaceFirst("").split("[ /-]+"));
-    Predicate<Landmark> isServed =
-        town ->
-            town.code().isEmpty() && town.position().distanceMm(place.position()) <= SERVED_TOWN_MM;
-    return IntStream.rangeClosed(1, words.size())
-        .mapToObj(count -> String.join(" ", words.subList(0, count)))
-        .filter(name -> words.size() == 1 || directory.find(name).stream().anyMatch(isServed))
-        .findFirst()
-        .orElse(place.code());
-  }
-
   /** Returns a wording of areas that uses the named points and towns. */
   public AreaWording areaWording() {
     return new AreaWording(this::nearestNamedPlace);
   }
 
-  private Optional<Map.Entry<String, Position>> nearestNamedPlace(Position at) {
-    return nearestNamedPlace(at, PlaceDirectory::townNear);
-  }
-
-  private Optional<Map.Entry<String, Position>> nearestNamedPlace(
-      Position at, BiFunction<PlaceDirectory, Position, Optional<Landmark>> findTown) {
+  Optional<Map.Entry<String, Position>> nearestNamedPlace(Position at) {
     return nearestNamedPoint(at)
         .filter(point -> point.getValue().distanceMm(at) <= NAMED_POINT_RANGE_MM)
         .or(() ->
             input
                 .gazetteer()
-                .flatMap(gazetteer -> findTown.apply(gazetteer, at))
+                .flatMap(gazetteer -> gazetteer.townNear(at))
                 .map(town -> Map.entry(town.name(), town.position())));
   }
 
   /** Each point is listed by its short name and then by its title, so this finds the title. */
-  private Optional<Map.Entry<String, Position>> nearestNamedPoint(Position at) {
+  Optional<Map.Entry<String, Position>> nearestNamedPoint(Position at) {
     return input.points().reversed().stream()
         .min(Comparator.comparingLong(point -> point.getValue().distanceMm(at)));
   }
 
-  private static Sentence describeFrom(String name, Position from, Position at) {
+  static Sentence describeFrom(Map.Entry<String, Position> place, Position at) {
+    String name = place.getKey();
+    Position from = place.getValue();
     long miles = Math.round((double) from.distanceMm(at) / TypedDistance.NAUTICAL_MILE_MM);
     if (miles == 0) {
       return Sentence.of("place.over", name);

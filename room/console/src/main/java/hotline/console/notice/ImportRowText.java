@@ -1,6 +1,6 @@
 package hotline.console.notice;
 
-import hotline.api.input.PlaceReader.ShortName;
+import hotline.api.input.PlaceNames;
 import hotline.api.input.SortieText;
 import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.request.NoticeRequest;
@@ -58,24 +58,23 @@ public record ImportRowText(PageContext page, ImportRow row) {
     }
     List<RowPlace> places = row.details().places();
     if (places.size() < 2) {
-      return places.isEmpty() ? Sentence.EMPTY : Sentence.verbatim(nameOf(places.getFirst()));
+      return places.isEmpty() ? Sentence.EMPTY : nameOf(places.getFirst());
     }
     Optional<RowPlace> orbit = places.stream().filter(RowPlace::isOrbit).findFirst();
     if (orbit.isPresent()) {
-      boolean isNearby = townOf(orbit.get()).filter(ShortName::isNearby).isPresent();
-      return Sentence.of(isNearby ? "route.orbit.near" : "route.orbit.at", nameOf(orbit.get()));
+      return Sentence.of("route.orbit.at", nameOf(orbit.get()));
     }
     return places.getFirst().name().equals(places.getLast().name())
         ? Sentence.of("route.and-back", nameOf(places.get(places.size() / 2)))
         : Sentence.of("route.ends", nameOf(places.getFirst()), nameOf(places.getLast()));
   }
 
-  private String nameOf(RowPlace place) {
-    return townOf(place).map(ShortName::text).orElse(place.name());
-  }
-
-  private Optional<ShortName> townOf(RowPlace place) {
-    return place.latLng().isEmpty() ? Optional.empty() : RouteName.placeOf(page, place.latLng(), 0);
+  private Sentence nameOf(RowPlace place) {
+    return Optional.of(place.latLng())
+        .filter(at -> !at.isEmpty())
+        .flatMap(at ->
+            page.api().fieldReader().placeNames().find(place.name(), at.getFirst(), at.getLast()))
+        .orElse(Sentence.verbatim(place.name()));
   }
 
   /** Returns the lowest and the highest level, as in {@code FL140–150} and {@code 4500–5500 ft}. */
@@ -197,24 +196,24 @@ public record ImportRowText(PageContext page, ImportRow row) {
     return new Step(SortieLegs.minuteOf(leg.span().start()), text);
   }
 
-  /** Returns a place as it was entered. A code or a position is followed by its town. */
+  /**
+   * Returns a place as it was entered. A code or a position is followed by its name. A town is
+   * followed by its country, because a village that is not known may have a namesake abroad.
+   */
   private Sentence placeOf(EnteredFlight route, String entered, int point) {
-    return RouteName.placeOf(page, route.routeLatLng(), point)
-        .map(name -> explain(entered, name))
-        .filter(name -> !name.isEmpty())
+    PlaceNames names = page.api().fieldReader().placeNames();
+    long lat = route.routeLatLng().get(2 * point);
+    long lng = route.routeLatLng().get(2 * point + 1);
+    return names
+        .find(lat, lng)
+        .flatMap(name ->
+            entered.regionMatches(true, 0, name.toString(), 0, name.length())
+                ? names
+                    .countryAt(lat, lng)
+                    .filter(_ -> !entered.contains(","))
+                    .map(Sentence::verbatim)
+                : Optional.of(name))
         .map(name -> Sentence.of("review.place", entered, name))
         .orElse(Sentence.verbatim(entered));
-  }
-
-  /** Gives a town its country, because a village that is not known may have a namesake abroad. */
-  private static Sentence explain(String entered, ShortName name) {
-    if (entered.regionMatches(true, 0, name.text(), 0, name.text().length())) {
-      return entered.contains(",") || name.country().isEmpty()
-          ? Sentence.EMPTY
-          : Sentence.verbatim(name.country());
-    }
-    return name.isNearby()
-        ? Sentence.of("review.near", name.text())
-        : Sentence.verbatim(name.text());
   }
 }

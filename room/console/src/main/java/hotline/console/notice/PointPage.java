@@ -1,8 +1,10 @@
 package hotline.console.notice;
 
+import com.google.common.geometry.S2LatLng;
 import hotline.api.RefusedException;
 import hotline.api.input.TypedInput;
 import hotline.api.query.PointApi.ListedPoint;
+import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.net.URLEncoder;
@@ -25,6 +27,24 @@ public record PointPage(
   public static final String REMEMBER_FIELD = "remember";
 
   private static final int ROWS_PER_PAGE = 50;
+
+  /** Namesakes within about 100 NM of each other can both be meant on another day. */
+  private static final double RIVAL_RANGE_DEGREES = 100 / 60.0;
+
+  /** Returns whether an answer is remembered unless the officer says otherwise. */
+  public static boolean isRememberedByDefault(PlaceQuestion question) {
+    List<S2LatLng> places =
+        question.choices().stream()
+            .map(each ->
+                S2LatLng.fromDegrees(each.latLng().getFirst() / 1e9, each.latLng().getLast() / 1e9))
+            .toList();
+    return places.stream()
+        .allMatch(place ->
+            places.stream()
+                    .filter(it -> it.getDistance(place).degrees() <= RIVAL_RANGE_DEGREES)
+                    .count()
+                == 1);
+  }
 
   public static PointPage of(PageContext page) {
     String find = page.submittedValue("find");

@@ -11,6 +11,7 @@ import hotline.api.view.FlightViews;
 import hotline.console.page.PageContext;
 import hotline.text.Sentence;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 /** Describes where a flight is from its geometry, for a flight that was not entered by name. */
@@ -23,26 +24,27 @@ final class FlightPlace {
   private FlightPlace() {}
 
   /** Describes a route by its first and its last point. */
-  static Sentence ofRoute(PageContext page, List<Long> latLng) {
+  static Sentence ofRoute(BiFunction<Long, Long, Sentence> describe, List<Long> latLng) {
     int last = latLng.size() - 2;
     return fromTo(
-        page.describePosition(latLng.get(0), latLng.get(1)),
-        page.describePosition(latLng.get(last), latLng.get(last + 1)));
+        describe.apply(latLng.get(0), latLng.get(1)),
+        describe.apply(latLng.get(last), latLng.get(last + 1)));
   }
 
   /** Describes one or more exact volumes. */
-  static Sentence ofVolumes(PageContext page, List<FlightViews.Volume> volumes) {
+  static Sentence ofVolumes(
+      BiFunction<Long, Long, Sentence> describe, List<FlightViews.Volume> volumes) {
     List<FlightViews.Volume> withPath = volumes.stream().filter(it -> it.path() != null).toList();
     if (!withPath.isEmpty()) {
       DeclaredPath.Point from = DeclaredPath.of(withPath.getFirst()).getFirst();
       DeclaredPath.Point to = DeclaredPath.of(withPath.getLast()).getLast();
       return fromTo(
-          page.describePosition(from.latNanodegrees(), from.lngNanodegrees()),
-          page.describePosition(to.latNanodegrees(), to.lngNanodegrees()));
+          describe.apply(from.latNanodegrees(), from.lngNanodegrees()),
+          describe.apply(to.latNanodegrees(), to.lngNanodegrees()));
     }
-    Sentence first = describeCentre(page, volumes.getFirst());
+    Sentence first = describeCentre(describe, volumes.getFirst());
     if (volumes.size() > 1) {
-      Sentence ends = fromTo(first, describeCentre(page, volumes.getLast()));
+      Sentence ends = fromTo(first, describeCentre(describe, volumes.getLast()));
       return Sentence.of("flight.where.parts", volumes.size(), ends);
     }
     Long radiusMm = volumes.getFirst().radiusMm();
@@ -82,10 +84,10 @@ final class FlightPlace {
     return place.key().equals("place.over") ? place.values().getFirst() : place;
   }
 
-  private static Sentence describeCentre(PageContext page, FlightViews.Volume volume) {
+  private static Sentence describeCentre(
+      BiFunction<Long, Long, Sentence> describe, FlightViews.Volume volume) {
     S2LatLng centre = centreOf(volume);
-    return page.describePosition(
-        nanodegrees(centre.latDegrees()), nanodegrees(centre.lngDegrees()));
+    return describe.apply(nanodegrees(centre.latDegrees()), nanodegrees(centre.lngDegrees()));
   }
 
   static S2LatLng centreOf(FlightViews.Volume volume) {

@@ -3,6 +3,7 @@ package hotline.console.present;
 import hotline.alarms.TitleNames;
 import hotline.api.input.DeclaredPath;
 import hotline.api.input.FlightParts;
+import hotline.api.input.PlaceNames;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
@@ -172,16 +173,16 @@ public final class FlightText {
   /** Returns the words that {@link #where} renders. */
   public Sentence whereText() {
     if (entered != null && entered.sortie() != null) {
-      return SortieLegs.describePlaces(entered.sortie());
+      return SortieLegs.describePlaces(entered.sortie(), namesOn(page)::name);
     }
     if (entered != null && entered.isNamed()) {
       return Sentence.verbatim(entered.where().replace("\n", entered.isRoute() ? " " : "; "));
     }
     if (entered != null && entered.isRoute()) {
-      return FlightPlace.ofRoute(page, entered.routeLatLng());
+      return FlightPlace.ofRoute(namesOn(page)::describePosition, entered.routeLatLng());
     }
     return knowsAllVolumes()
-        ? FlightPlace.ofVolumes(page, ownVolumes())
+        ? FlightPlace.ofVolumes(namesOn(page)::describePosition, ownVolumes())
         : FlightPlace.ofCells(page, notice.cellTokens());
   }
 
@@ -209,7 +210,7 @@ public final class FlightText {
         : Optional.of(
             page.text(
                 "flight.disclosed",
-                FlightPlace.ofVolumes(page, notice.volumes()),
+                FlightPlace.ofVolumes(page::describePosition, notice.volumes()),
                 Format.isolateValue(levelsOf(notice.volumes()))));
   }
 
@@ -284,10 +285,14 @@ public final class FlightText {
   /** Renders the place and the period of a flight that has not been declared. */
   public static Html summaryOf(PageContext page, List<FlightViews.Volume> volumes) {
     return Html.concat(
-        page.localise(FlightPlace.ofVolumes(page, volumes)),
+        page.localise(FlightPlace.ofVolumes(namesOn(page)::describePosition, volumes)),
         Html.text(" · "),
         Format.periodHtml(
             new FlightParts(volumes).start(), endOf(volumes).orElseThrow(), page.now()));
+  }
+
+  private static PlaceNames namesOn(PageContext page) {
+    return page.api().fieldReader().placeNames();
   }
 
   private boolean knowsAllVolumes() {

@@ -2,7 +2,7 @@ package hotline.console.present;
 
 import com.google.common.geometry.S2LatLng;
 import hotline.api.input.DeclaredPath;
-import hotline.api.input.PlaceReader.ShortName;
+import hotline.api.input.PlaceNames;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
 import hotline.api.view.EnteredSortie.Kind;
@@ -14,12 +14,13 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
  * Names a route in a few words for a row of a table: by its longest orbit, as in "Orbit at Chur",
- * or else by its ends, as in "Bern–Samedan" and "Schwyz and back". The name never contains
- * coordinates. {@link FlightText#where} gives the whole route.
+ * or else by its ends, as in "Bern–Samedan" and "Schwyz and back". The places are named by {@link
+ * PlaceNames}, and never by coordinates. {@link FlightText#where} gives the whole route.
  */
 public final class RouteName {
   private RouteName() {}
@@ -42,9 +43,11 @@ public final class RouteName {
     List<Long> latLng = route.routeLatLng();
     EnteredSortie sortie = route.sortie();
     List<Leg> legs = sortie == null ? List.of() : sortie.legs();
+    PlaceNames names = page.api().fieldReader().placeNames();
+    IntFunction<Optional<Sentence>> nameOf = point -> names.find(route, point);
     return longestOf(SortieLegs.orbitsOf(legs), Kind.STAY)
-        .map(stay -> orbitAt(placeOf(page, latLng, stay.row())))
-        .orElseGet(() -> ofPoints(page, latLng, longestOf(legs, Kind.LANDING).map(Leg::row)));
+        .map(stay -> orbitAt(nameOf.apply(stay.row())))
+        .orElseGet(() -> ofPoints(nameOf, latLng, longestOf(legs, Kind.LANDING).map(Leg::row)));
   }
 
   /** Names one or more exact volumes. */
@@ -56,11 +59,11 @@ public final class RouteName {
             .flatMap(point -> List.of(point.latNanodegrees(), point.lngNanodegrees()).stream())
             .toList();
     if (!path.isEmpty()) {
-      return ofPoints(page, path, Optional.empty());
+      return ofPoints(point -> placeOf(page, path, point), path, Optional.empty());
     }
     List<Long> centres = volumes.stream().flatMap(volume -> centreOf(volume).stream()).toList();
     return volumes.size() > 1
-        ? ofPoints(page, centres, Optional.empty())
+        ? ofPoints(point -> placeOf(page, centres, point), centres, Optional.empty())
         : areaAt(placeOf(page, centres, 0));
   }
 
@@ -75,12 +78,11 @@ public final class RouteName {
     return areaAt(placeOf(page, toLatLng(centre), 0));
   }
 
-  /** Returns the name of a point of a route, or empty if no named point or town is near. */
-  public static Optional<ShortName> placeOf(PageContext page, List<Long> latLng, int point) {
+  private static Optional<Sentence> placeOf(PageContext page, List<Long> latLng, int point) {
     return page.api()
         .fieldReader()
-        .placeReader()
-        .shortName(latLng.get(2 * point), latLng.get(2 * point + 1));
+        .placeNames()
+        .find(latLng.get(2 * point), latLng.get(2 * point + 1));
   }
 
   private static Optional<Leg> longestOf(List<Leg> legs, Kind kind) {
@@ -94,19 +96,23 @@ public final class RouteName {
   }
 
   /** Names a route by its ends, and a round trip by its stop or else by its farthest point. */
-  private static Sentence ofPoints(PageContext page, List<Long> latLng, Optional<Integer> stop) {
-    Optional<String> from = placeOf(page, latLng, 0).map(ShortName::text);
-    Optional<String> to = placeOf(page, latLng, latLng.size() / 2 - 1).map(ShortName::text);
+  private static Sentence ofPoints(
+      IntFunction<Optional<Sentence>> nameOf, List<Long> latLng, Optional<Integer> stop) {
+    Optional<Sentence> from = nameOf.apply(0);
+    Optional<Sentence> to = nameOf.apply(latLng.size() / 2 - 1);
     if (from.isEmpty() || to.isEmpty()) {
       return from.map(name -> Sentence.of("route.from", name))
           .or(() -> to.map(name -> Sentence.of("route.to", name)))
           .orElse(Sentence.of("route.unnamed"));
     }
-    if (!from.equals(to)) {
+    boolean isRoundTrip =
+        from.equals(to)
+            || latLng.subList(0, 2).equals(latLng.subList(latLng.size() - 2, latLng.size()));
+    if (!isRoundTrip) {
       return Sentence.of("route.ends", from.get(), to.get());
     }
-    return placeOf(page, latLng, stop.orElseGet(() -> farthestPoint(latLng)))
-        .map(ShortName::text)
+    return nameOf
+        .apply(stop.orElseGet(() -> farthestPoint(latLng)))
         .filter(turn -> !turn.equals(from.get()))
         .map(turn -> Sentence.of("route.and-back", turn))
         .orElse(Sentence.of("route.from", from.get()));
@@ -131,15 +137,11 @@ public final class RouteName {
         FlightPlace.nanodegrees(centre.latDegrees()), FlightPlace.nanodegrees(centre.lngDegrees()));
   }
 
-  private static Sentence orbitAt(Optional<ShortName> place) {
-    return place
-        .map(it -> Sentence.of(it.isNearby() ? "route.orbit.near" : "route.orbit.at", it.text()))
-        .orElse(Sentence.of("route.orbit"));
+  private static Sentence orbitAt(Optional<Sentence> place) {
+    return place.map(it -> Sentence.of("route.orbit.at", it)).orElse(Sentence.of("route.orbit"));
   }
 
-  private static Sentence areaAt(Optional<ShortName> place) {
-    return place
-        .map(it -> Sentence.of(it.isNearby() ? "route.area.near" : "route.area.at", it.text()))
-        .orElse(Sentence.of("route.area"));
+  private static Sentence areaAt(Optional<Sentence> place) {
+    return place.map(it -> Sentence.of("route.area.at", it)).orElse(Sentence.of("route.area"));
   }
 }

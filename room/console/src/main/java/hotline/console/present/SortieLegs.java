@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Presents the legs of a sortie. */
@@ -40,8 +41,8 @@ public final class SortieLegs {
    * Returns the places in the order of flight, with the duration of each stay or stop. A change of
    * level divides a stay into several legs, whose durations are added.
    */
-  static Sentence describePlaces(EnteredSortie sortie) {
-    List<Sentence> places = new ArrayList<>(List.of(Sentence.verbatim(sortie.origin())));
+  static Sentence describePlaces(EnteredSortie sortie, Function<String, Sentence> names) {
+    List<Sentence> places = new ArrayList<>(List.of(names.apply(sortie.origin())));
     List<Leg> legs = sortie.legs();
     Duration duration = Duration.ZERO;
     for (int i = 0; i < legs.size(); i++) {
@@ -51,7 +52,7 @@ public final class SortieLegs {
         continue;
       }
       if (leg.kind() == Kind.TRANSIT) {
-        places.add(Sentence.verbatim(leg.place()));
+        places.add(names.apply(leg.place()));
       } else if (duration.isPositive()) {
         String key = leg.kind() == Kind.STAY ? "sortie.stay-at" : "sortie.stop-at";
         places.add(Sentence.of(key, places.removeLast(), duration));

@@ -40,6 +40,7 @@ class SortieLegsTest {
             leg(Kind.TRANSIT, "LSMP", 3_000, 3_600));
     var sortie = new EnteredSortie("LSMP", legs, List.of(), List.of(), 0, 0, 0, Sentence.EMPTY);
 
-    assertThat(SortieLegs.describePlaces(sortie)).hasToString("LSMP → Thun (stay 40 min) → LSMP");
+    assertThat(SortieLegs.describePlaces(sortie, Sentence::verbatim))
+        .hasToString("LSMP → Thun (stay 40 min) → LSMP");
   }
 }

@@ -6,6 +6,7 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedSpeed;
+import hotline.api.input.PlaceNames;
 import hotline.api.input.SortieText;
 import hotline.api.view.EnteredSortie.Kind;
 import hotline.flight.AsFlown;
@@ -203,9 +204,13 @@ final class AsFlownChange {
       boolean _ = resizeStay(first);
     }
     if (isEnding) {
-      findings.add(Sentence.of("as-flown.longer", stay.place()));
+      findings.add(Sentence.of("as-flown.longer", nameOf(stay)));
     }
     return first;
+  }
+
+  private Sentence nameOf(Step stay) {
+    return new PlaceNames(bands.input(), PlaceNames.OwnPoints.NONE).name(stay.place());
   }
 
   private static Circle circleOf(Step stay) {
@@ -237,8 +242,8 @@ final class AsFlownChange {
     }
     findings.add(
         moves
-            ? Sentence.of("as-flown.moved", stay.place())
-            : Sentence.of("as-flown.wider", stay.place()));
+            ? Sentence.of("as-flown.moved", nameOf(stay))
+            : Sentence.of("as-flown.wider", nameOf(stay)));
     radius = Sentence.of("as-flown.radius", size, stay.detail());
     return true;
   }

@@ -18,13 +18,13 @@ public final class ChangePhrases {
   private ChangePhrases() {}
 
   /** Returns a change in the words of radiotelephony, with its levels as they are written. */
-  public static Sentence summarise(Instruction change) {
-    return describe(change, Sentence::verbatim, TitleNames.Identifier::new);
+  public static Sentence summarise(Instruction change, SpokenPlaces places) {
+    return describe(change, Sentence::verbatim, places::of);
   }
 
-  /** Works like {@link #summarise(Instruction)} for all that a pilot has yet to be told. */
-  public static Sentence summarise(Changes changes) {
-    return describe(changes, Sentence::verbatim, TitleNames.Identifier::new);
+  /** Summarises all that a pilot has yet to be told. */
+  public static Sentence summarise(Changes changes, SpokenPlaces places) {
+    return describe(changes, Sentence::verbatim, places::of);
   }
 
   /** Returns all that a pilot has yet to be told, as it is read out. */

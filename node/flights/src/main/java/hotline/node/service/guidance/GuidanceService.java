@@ -4,7 +4,6 @@ import hotline.airspace.AgreedMinima;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
-import hotline.api.input.FieldReader;
 import hotline.api.query.GuidanceApi;
 import hotline.api.query.NodeQueries;
 import hotline.api.request.NoticeRequest;
@@ -222,11 +221,12 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
                           idOf(entity, made),
                           entity.hex(),
                           name.toString(),
-                          ChangePhrases.summarise(made),
+                          ChangePhrases.summarise(made, SpokenPlaces.in(context)),
                           null,
                           false,
                           Sentence.join(
-                              ", ", List.of(name, ChangePhrases.speak(made, spokenPlaces())))));
+                              ", ",
+                              List.of(name, ChangePhrases.speak(made, SpokenPlaces.in(context))))));
                 }));
   }
 
@@ -377,12 +377,7 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
             ? findLive(current.entity()).map(it -> Micros.toInstant(it.saidUs())).orElse(null)
             : null,
         amendments.isUnderWay(),
-        spokenPlaces());
-  }
-
-  private SpokenPlaces spokenPlaces() {
-    return new SpokenPlaces(
-        new FieldReader(context.inputReader(), _ -> {}).placeReader().areaWording());
+        SpokenPlaces.in(context));
   }
 
   /** Confirms instructions. One that has changed since the officer read it remains listed. */

@@ -21,6 +21,7 @@ import hotline.node.service.conflict.ArrangedFlights.Binding;
 import hotline.node.service.declare.PlanningService;
 import hotline.node.service.follow.TakeOffList;
 import hotline.node.service.guidance.ChangePhrases;
+import hotline.node.service.guidance.SpokenPlaces;
 import hotline.node.service.notice.DeclaredExtents;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.WaitingNotices;
@@ -111,7 +112,10 @@ public final class ChangeService {
                 : result.obstacles().isEmpty() ? TakeOffResult.NOT_KNOWN : TakeOffResult.NO_MOVE;
     List<Sentence> reasons = new ArrayList<>();
     if (now.instruction() != null) {
-      reasons.add(Sentence.of("change.checked", ChangePhrases.summarise(now.instruction())));
+      reasons.add(
+          Sentence.of(
+              "change.checked",
+              ChangePhrases.summarise(now.instruction(), SpokenPlaces.in(node.context()))));
     }
     reasons.addAll(now.findings());
     reasons.addAll(now.details());
@@ -186,12 +190,14 @@ public final class ChangeService {
     List<Sentence> cautions = new ArrayList<>(amendments.cautionsFor(flight, option, node.terms()));
     FlightChangeStore.Changes phrase = amendments.changesAfter(flight, option);
     if (!phrase.cancelled().isEmpty()) {
-      List<Sentence> told = phrase.cancelled().stream().map(ChangePhrases::summarise).toList();
+      SpokenPlaces places = SpokenPlaces.in(node.context());
+      List<Sentence> told =
+          phrase.cancelled().stream().map(each -> ChangePhrases.summarise(each, places)).toList();
       cautions.add(
           Sentence.of(
               "change.caution.cancels",
               Sentence.join(", ", told),
-              ChangePhrases.summarise(phrase)));
+              ChangePhrases.summarise(phrase, places)));
     }
     if (option.amends() && option.airspace().isBroad()) {
       cautions.add(Sentence.of("change.caution.reveals", words));

@@ -9,6 +9,7 @@ import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedDuration;
 import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedSpeed;
+import hotline.api.input.FamiliarNotation;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
@@ -424,18 +425,24 @@ public final class SortieReader {
   public static SortieText textOf(Sortie sortie, InputReader input) {
     SortieText entered = SortieText.parse(List.of(sortie.text()));
     List<Position> named = Typed.of(() -> entered.positions(input)).asOptional().orElse(List.of());
+    BiFunction<Integer, Position, String> placeOf =
+        (index, place) -> {
+          String typed = entered.rows().get(index).place();
+          // If the route as a whole cannot be read, each of its other names still can.
+          Optional<Position> meant =
+              named.isEmpty()
+                  ? Typed.of(() -> input.position(typed)).asOptional()
+                  : Optional.of(named.get(index));
+          return meant.equals(Optional.of(place))
+              ? typed
+              : FamiliarNotation.of(TypedPosition.write(place));
+        };
     List<Row> rows = new ArrayList<>(entered.rows());
-    if (named.isEmpty() || !named.getFirst().equals(sortie.origin())) {
-      rows.set(0, new Row(TypedPosition.write(sortie.origin()), rows.getFirst().items()));
-    }
+    rows.set(0, new Row(placeOf.apply(0, sortie.origin()), rows.getFirst().items()));
     for (Sortie.Leg leg : sortie.legs()) {
       Row row = withPresentStay(entered.rows().get(leg.row()), leg);
       rows.set(leg.row(), withPresentStay(rows.get(leg.row()), leg));
-      boolean isNamed = !named.isEmpty() && named.get(leg.row()).equals(leg.place());
-      Row placed =
-          new Row(
-              isNamed ? row.place() : TypedPosition.write(leg.place()),
-              rows.get(leg.row()).items());
+      Row placed = new Row(placeOf.apply(leg.row(), leg.place()), rows.get(leg.row()).items());
       rows.set(
           leg.row(),
           leg.raisedFeet() == 0

@@ -48,7 +48,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -512,10 +512,12 @@ public final class ImportService implements ImportApi {
    * from the file's settings, so that a later correction in the store applies to this file too.
    *
    * @param names the settings to pass on, or null for all that are points or stretches
+   * @param store also learns whether the file is a sheet. An answer that it removes from the map
+   *     stays with the file
    * @throws BadInput if the file is gone, or lacks one of the named settings
    */
   public synchronized <T> T moveAnswers(
-      String id, @Nullable List<String> names, Function<Map<String, String>, T> store) {
+      String id, @Nullable List<String> names, BiFunction<Map<String, String>, Boolean, T> store) {
     CachedFile file = cachedFilesById.get(id);
     if (file == null) {
       throw new BadInput("import.file-gone");
@@ -528,7 +530,7 @@ public final class ImportService implements ImportApi {
     if (names != null && !moved.keySet().containsAll(names)) {
       throw new BadInput("points.no-answer");
     }
-    T result = store.apply(moved);
+    T result = store.apply(moved, file.spreadsheet() != null);
     Map<String, String> rest = new HashMap<>(file.settings());
     rest.keySet().removeAll(moved.keySet());
     cachedFilesById.put(id, file.withSettings(rest, file.savedNames()));

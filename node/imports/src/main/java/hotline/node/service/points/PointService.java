@@ -1,6 +1,8 @@
 package hotline.node.service.points;
 
+import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
@@ -21,12 +23,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Answers the queries and executes the requests of the party's list. It is thread-safe. */
 public final class PointService implements PointApi {
 
   /** The heap that one byte of a file takes while the file is parsed. */
   private static final long HEAP_BYTES_PER_FILE_BYTE = 8;
+
+  /** An answer is stored with four decimals, so it can lie this far from the chosen place. */
+  private static final long ANSWER_ROUNDING_MM = 10_000;
 
   private final ViewContext context;
   private final PointStore store;
@@ -77,7 +83,10 @@ public final class PointService implements PointApi {
             case PointRequest.Load load -> load(load, now);
             case PointRequest.Remember answers ->
                 imports.moveAnswers(
-                    answers.file(), answers.settings(), given -> save(toPlaces(given, input, now)));
+                    answers.file(),
+                    answers.settings(),
+                    (given, isSheet) ->
+                        isSheet ? rememberChoices(given, now) : save(toPlaces(given, input, now)));
           });
     } catch (BadInput e) {
       return Reply.refused(
@@ -107,6 +116,56 @@ public final class PointService implements PointApi {
       return list.without(name);
     });
     return Sentence.of("points.removed", name);
+  }
+
+  /**
+   * Saves the answers for a sheet, where a name can also mean a town. An answer never replaces a
+   * point of the terms or an own point with such a place. If it cannot settle the name for later
+   * files, it is removed from {@code answers}, and so stays with this file.
+   */
+  private Sentence rememberChoices(Map<String, String> answers, Instant now) {
+    InputReader input = context.inputReader();
+    List<ListedPlace> places = new ArrayList<>();
+    List<ListedPlace> given = toPlaces(answers, input, now);
+    given.forEach(answer -> toSave(answer, input).ifPresent(places::add));
+    Sentence saved = save(places);
+
+    InputReader next = context.inputReader();
+    List<String> unsettled =
+        given.stream()
+            .filter(answer ->
+                Typed.of(() -> next.position(answer.name()))
+                    .asOptional()
+                    .filter(at -> isAt(answer, at))
+                    .isEmpty())
+            .map(ListedPlace::name)
+            .toList();
+    answers.keySet().removeIf(setting -> unsettled.contains(SortieSetting.subjectOf(setting)));
+    return unsettled.isEmpty()
+        ? saved
+        : saved.followedBy(Sentence.of("points.unsettled", unsettled));
+  }
+
+  /** Returns the entry for an answer. An own point that is chosen keeps its name and position. */
+  private Optional<ListedPlace> toSave(ListedPlace answer, InputReader input) {
+    List<ListedPlace> listed = store.load().named(answer.name());
+    boolean isAgreed =
+        input.points().stream().anyMatch(it -> it.getKey().equalsIgnoreCase(answer.name()));
+    boolean isTown =
+        input.gazetteer().stream()
+            .flatMap(all -> all.find(answer.name()).stream())
+            .anyMatch(it -> isAt(answer, it.position()));
+    return listed.stream()
+        .filter(it -> !it.isStretch() && isAt(answer, it.positions().getFirst()))
+        .findFirst()
+        .map(it ->
+            new ListedPlace(it.name(), false, it.positions(), answer.source(), answer.changed()))
+        .or(() -> Optional.of(answer).filter(_ -> !isAgreed && (listed.isEmpty() || !isTown)));
+  }
+
+  private static boolean isAt(ListedPlace answer, Position position) {
+    return answer.positions().stream()
+        .anyMatch(at -> at.distanceMm(position) <= ANSWER_ROUNDING_MM);
   }
 
   private static List<ListedPlace> toPlaces(

@@ -2,9 +2,8 @@ package hotline.node.service.report;
 
 import hotline.airspace.Position;
 import hotline.alarms.TitleNames;
-import hotline.api.input.FieldReader;
 import hotline.api.input.FlightParts;
-import hotline.api.input.PlaceReader;
+import hotline.api.input.PlaceNames;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.DayReportViews.ReportedFlight;
 import hotline.api.view.DayReportViews.ReportedFlightState;
@@ -20,7 +19,6 @@ import hotline.line.body.NoticeBody;
 import hotline.line.notice.EndedNotice;
 import hotline.line.notice.Notice;
 import hotline.node.base.Micros;
-import hotline.node.message.PlaceText;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
@@ -30,15 +28,12 @@ import hotline.text.Sentence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -125,14 +120,13 @@ final class FlightsOfDay {
   private final ViewContext context;
   private final NoticeService notices;
   private final PrivateStore store;
-  private final PlaceReader places;
-  private final Map<Position, String> namesByPlace = new HashMap<>();
+  private final PlaceNames places;
 
   FlightsOfDay(ViewContext context, NoticeService notices, PrivateStore store) {
     this.context = context;
     this.notices = notices;
     this.store = store;
-    places = new FieldReader(context.inputReader(), _ -> {}).placeReader();
+    places = context.placeNames();
   }
 
   /** Returns the flights that belong to a day or reach into it. They are read one at a time. */
@@ -193,36 +187,38 @@ final class FlightsOfDay {
       return Optional.empty();
     }
 
-    List<Long> latLng = entered.map(EnteredFlight::routeLatLng).orElse(List.of());
-    Stream<Position> points =
-        latLng.isEmpty()
-            ? Stream.concat(Stream.of(route.origin()), route.landingPlace().stream())
-            : IntStream.range(0, latLng.size() / 2)
-                .mapToObj(i -> new Position(latLng.get(2 * i), latLng.get(2 * i + 1)));
-    List<String> names = new ArrayList<>();
-    for (Position point : points.toList()) {
-      String name = namesByPlace.computeIfAbsent(point, this::nameOf);
-      if (names.isEmpty() || !names.getLast().equals(name)) {
-        names.add(name);
-      }
-    }
-
-    // The route is one value, because a right-to-left page would reverse a list of Latin names.
+    Stream<Sentence> points =
+        entered
+            .filter(EnteredFlight::isRoute)
+            .map(places::namesOf)
+            .map(List::stream)
+            .orElseGet(() ->
+                Stream.concat(Stream.of(route.origin()), route.landingPlace().stream())
+                    .map(places::name));
     Supplier<FlightParts> parts = () -> new FlightParts(VolumeViews.toVolumeViews(route.volumes()));
     return Optional.of(
         new ReportedPlan(
             entered.map(EnteredFlight::start).orElseGet(() -> parts.get().start()),
             entered.map(EnteredFlight::end).orElseGet(() -> Micros.toInstant(route.arrivalUs())),
-            Sentence.verbatim(String.join(" – ", names)),
+            join(points.toList()),
             String.join(
                 "–", entered.map(EnteredFlight::levels).orElseGet(() -> parts.get().levels()))));
   }
 
-  /** Names a position by the nearest named point or town, or else by its coordinates. */
-  String nameOf(Position at) {
-    return places
-        .shortName(at.latNanodegrees(), at.lngNanodegrees())
-        .map(PlaceReader.ShortName::text)
-        .orElseGet(() -> PlaceText.describePosition(at, Optional.empty()).text().toString());
+  private static Sentence join(List<Sentence> points) {
+    List<Sentence> names = new ArrayList<>();
+    for (Sentence name : points) {
+      if (names.isEmpty() || !names.getLast().equals(name)) {
+        names.add(name);
+      }
+    }
+    // Plain names are one value, because a right-to-left page would reverse a list of Latin names.
+    return names.stream().allMatch(each -> each.equals(Sentence.verbatim(each.toString())))
+        ? Sentence.verbatim(String.join(" – ", names))
+        : Sentence.join(" – ", names);
+  }
+
+  Sentence nameOf(Position at) {
+    return places.name(at);
   }
 }

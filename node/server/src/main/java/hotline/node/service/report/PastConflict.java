@@ -113,7 +113,7 @@ record PastConflict(Flight flight, PairState latest, @Nullable PairState lastExa
         TitleNames.flightOf(latest.otherParty(), other),
         exact == null ? null : Micros.toInstant(exact.times().startUs()),
         exact == null ? null : Micros.toInstant(exact.times().endUs()),
-        exact == null ? null : Sentence.verbatim(flights.nameOf(exact.place())),
+        exact == null ? null : flights.nameOf(exact.place()),
         outcome,
         resolution == null ? null : resolution.signed(),
         agreed.map(this::describe).orElse(null));

@@ -183,7 +183,10 @@ class OwnPointsTest {
 
     assertSucceeded(line.north().submit(new PointRequest.Save("Hidden Pad", "47.2N 8.3E")));
     assertThat(flight("PAD1").volumes()).isEqualTo(before.volumes());
-    assertThat(enteredText(before)).as("what an amendment starts from").contains("47.000000000 N");
+    assertThat(enteredText(before))
+        .as("what an amendment starts from")
+        .contains("47°00.0'N 008°00.0'E")
+        .startsWith("LSZB");
     line.awaitAllEntriesConfirmedAtSouth();
     LiveFolder.contents(line.dataFolder(SOUTH))
         .forEach((file, bytes) ->

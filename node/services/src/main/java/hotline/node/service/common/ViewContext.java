@@ -7,6 +7,7 @@ import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.InputReader;
 import hotline.api.RefusedException;
 import hotline.api.access.UrgentProfileLimits;
+import hotline.api.input.PlaceNames;
 import hotline.api.view.SignedBy;
 import hotline.api.view.UrgentProfile;
 import hotline.atlas.WorldGazetteer;
@@ -135,12 +136,22 @@ public interface ViewContext {
             place ->
                 area.filter(it -> it.acceptsBareNameOf(place, this::ownFlightPositions))
                     .isPresent(),
-            () -> {
-              List<Position> flights = ownFlightPositions();
-              return flights.isEmpty() ? area.map(LineArea::centres).orElse(flights) : flights;
-            })
+            () -> positionsInUse(definedArea))
         .withOwnPoints(
             ownPoints()::positionsOf, definedArea.isEmpty() ? null : definedArea.get()::contains);
+  }
+
+  /** Returns the names for the places of this party's flights, which only this party may read. */
+  default PlaceNames placeNames() {
+    return new PlaceNames(inputReader(), ownPoints()::nearestPoint);
+  }
+
+  /** Returns positions that show where this party flies, the most telling first. */
+  private List<Position> positionsInUse(Optional<LineArea> area) {
+    List<Position> flights = ownFlightPositions();
+    List<Position> first =
+        flights.isEmpty() ? area.map(LineArea::centres).orElse(flights) : flights;
+    return Stream.concat(first.stream(), ownPoints().region().stream()).toList();
   }
 
   /** Returns roughly where some of this party's flights begin and end. */
