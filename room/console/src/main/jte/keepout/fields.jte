@@ -19,6 +19,8 @@
   @endif
   @template.part.fact(page.text("field.where"), value = @`@template.keepout.changed(page, earlierWhere, label.where())`)
   @template.part.fact(page.text("field.level"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
+  !{var aboveGround = message == null ? null : hotline.api.input.CeilingEstimate.of(message).orElse(null);}
+  @if(aboveGround != null)@template.part.fact(page.text("keep-out.card.estimate"), page.text("keep-out.card.estimated", Format.userText(aboveGround)))@endif
   !{var ending = message == null ? null : KeepOutPhrases.ending(message.understood());}
   @template.part.fact(page.text("field.when"), value = ending != null ? page.localise(ending) : @`
     @template.keepout.changed(page, earlierStart.equals(start) ? null : earlierStart, start)

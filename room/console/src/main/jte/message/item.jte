@@ -30,7 +30,7 @@
     </div>
     <p>
       @if(message.understood().translates() != null)
-        <a href="${page.messageUrl(message.understood().translates())}">${page.text("message.translates")}</a>
+        <a href="${page.messageUrl(message.understood().translates())}">${page.text(hotline.api.input.CeilingEstimate.parse(message.text()).isPresent() ? "keep-out.name" : "message.translates")}</a>
       @endif
       @if(text.isCallSummary() && !page.request().path().startsWith("/calls/"))
         <a href="${page.urlFor("/calls/" + message.understood().call().call())}">${page.text("call.summarised")}</a>

@@ -1,8 +1,10 @@
 package hotline.node.message;
 
+import hotline.api.input.CeilingEstimate;
 import hotline.api.view.AnswerWord;
 import hotline.api.view.OpenItems.FloodStage;
 import hotline.line.body.Kind;
+import hotline.line.body.MessageBody;
 import hotline.line.message.LiftText;
 import hotline.line.message.LineMessage;
 import hotline.line.message.MessageMeaning;
@@ -252,8 +254,17 @@ public final class OpenMessages {
     return message.mode() == sources.mode() && needsAttention(message);
   }
 
+  /** Returns whether a message only says that a ceiling is estimated, as its keep-out shows. */
+  private boolean isShownOnItsKeepOut(MessageStatus message) {
+    return message.body().again().orElse(null)
+            instanceof MessageBody.Again.Translation(StatementId keepOut)
+        && message.body().text().flatMap(CeilingEstimate::parse).isPresent()
+        && sources.facts().messages().translationsOf(keepOut).stream()
+            .anyMatch(each -> each.id().equals(message.id()));
+  }
+
   private boolean needsAttention(MessageStatus message) {
-    if (isLeftToItsConflict(message)) {
+    if (isLeftToItsConflict(message) || isShownOnItsKeepOut(message)) {
       return false;
     }
     boolean own = message.party().equals(sources.party());

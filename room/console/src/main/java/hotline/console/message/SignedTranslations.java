@@ -1,5 +1,6 @@
 package hotline.console.message;
 
+import hotline.api.input.CeilingEstimate;
 import hotline.api.page.Pages;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessagingViews;
@@ -16,9 +17,8 @@ public final class SignedTranslations {
   public static Collection<Understood.Translated> latestTranslations(
       MessagingViews.Message message) {
     Map<String, Understood.Translated> latest = new LinkedHashMap<>();
-    message
-        .understood()
-        .translations()
+    message.understood().translations().stream()
+        .filter(each -> CeilingEstimate.parse(each.text()).isEmpty())
         .forEach(each -> latest.put(each.party() + " " + each.language(), each));
     return latest.values();
   }

@@ -30,9 +30,14 @@ public final class KeepOutParser {
    * A keep-out as it was understood.
    *
    * @param enclosed the outline that was entered, if the area is a simpler polygon around it
+   * @param estimatedFrom the ceiling above ground, if the ceiling was estimated from it
    * @param note explains how the keep-out differs from what was entered; empty if it does not
    */
-  public record Parsed(KeepOutArea area, @Nullable List<Position> enclosed, Sentence note) {}
+  public record Parsed(
+      KeepOutArea area,
+      @Nullable List<Position> enclosed,
+      @Nullable String estimatedFrom,
+      Sentence note) {}
 
   private KeepOutParser() {}
 
@@ -78,20 +83,22 @@ public final class KeepOutParser {
     }
     TimeInterval times = parseTimes(period, bands.input());
     List<Footprint> footprints = KeepOutGeometry.footprintsOf(ground.points(), ground.radiusMm());
-    HeightBand heights = parseHeights(levels, bands, footprints, notes);
+    String floor = levels.from().isEmpty() ? "GND" : levels.from();
+    String ceiling = levels.to().isEmpty() ? "UNL" : levels.to();
+    Optional<EstimatedCeiling> estimate = bands.estimateCeiling(floor, ceiling, footprints);
+    estimate.ifPresent(it -> notes.add(it.note()));
+    HeightBand heights =
+        parseHeights(
+            floor, estimate.map(EstimatedCeiling::ceiling).orElse(ceiling), bands, footprints);
     return new Parsed(
         new KeepOutArea(ground.points(), ground.radiusMm(), heights, times),
         enclosure == null ? null : enclosure.original(),
+        estimate.isPresent() ? ceiling : null,
         Sentence.join(" ", notes));
   }
 
   private static HeightBand parseHeights(
-      KeepOutLimits levels, BandReader bands, List<Footprint> ground, List<Sentence> notes) {
-    String floor = levels.from().isEmpty() ? "GND" : levels.from();
-    String typedCeiling = levels.to().isEmpty() ? "UNL" : levels.to();
-    Optional<EstimatedCeiling> estimate = bands.estimateCeiling(floor, typedCeiling, ground);
-    estimate.ifPresent(it -> notes.add(it.note()));
-    String ceiling = estimate.map(EstimatedCeiling::ceiling).orElse(typedCeiling);
+      String floor, String ceiling, BandReader bands, List<Footprint> ground) {
     HeightBand band =
         ground.stream()
             .map(each -> bands.read(floor, ceiling, each).band())

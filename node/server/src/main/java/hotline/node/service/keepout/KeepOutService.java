@@ -139,9 +139,10 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
   private static Reply send(
       Services services, KeepOutRequest.KeepOutVolume volume, List<String> to) {
     var parsed = KeepOutParser.parse(volume, services.context().bandReader());
-    return withNote(
-        services.sender().sendKeepOut(KeepOutText.format(parsed.area(), Optional.empty()), to),
-        parsed.note());
+    Reply reply =
+        services.sender().sendKeepOut(KeepOutText.format(parsed.area(), Optional.empty()), to);
+    EstimateNotes.send(services, reply, parsed);
+    return withNote(reply, parsed.note());
   }
 
   private static Reply withNote(Reply reply, Sentence note) {
@@ -176,8 +177,9 @@ public final class KeepOutService implements KeepOutApi, KeepOutObstacles {
       return Reply.refused(
           RefusalCodes.KEEP_OUT_REDUCED, Sentence.of("keep-out.refused.reduced").followedBy(loss));
     }
-    return withNote(
-        services.sender().sendNextVersion(text, earlier), loss.followedBy(parsed.note()));
+    Reply reply = services.sender().sendNextVersion(text, earlier);
+    EstimateNotes.send(services, reply, parsed);
+    return withNote(reply, loss.followedBy(parsed.note()));
   }
 
   private Reply setChecked(Services services, KeepOutRequest.CheckKeepOut request) {

@@ -3,11 +3,14 @@ package hotline.node.scenario.notice;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
+import hotline.api.input.CeilingEstimate;
 import hotline.api.query.ImportApi;
+import hotline.api.query.ItemKind;
 import hotline.api.request.KeepOutRequest;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.KeepOutViews.KeepOutPreview;
@@ -22,8 +25,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +122,29 @@ class BuiltInTerrainTest {
 
   private KeepOutPreview preview(String place, String ceiling) {
     return line.north().keepOuts().previewKeepOut(keepOut(place, "GND", ceiling));
+  }
+
+  @Test
+  void receiverLearnsWithoutAFurtherItemWhichCeilingsAreEstimates() throws IOException {
+    line.start().agreeOnTerms();
+    String luzern = "47.05 N 8.31 E";
+    String typed =
+        assertSucceeded(line.north().submit(keepOut(luzern, "GND", "9000 ft AMSL"))).id();
+    String ofHost = assertSucceeded(line.north().submit(keepOut(luzern, "GND", "1500FT AGL"))).id();
+    String ofOther = assertSucceeded(line.south().submit(keepOut(luzern, "GND", "120 m AGL"))).id();
+    line.runFor(Duration.ofSeconds(5));
+
+    for (var node : List.of(line.north(), line.south())) {
+      Map<String, String> estimates = new HashMap<>();
+      node.keepOuts()
+          .keepOutsInEffect()
+          .forEach(each ->
+              estimates.put(
+                  each.id(), CeilingEstimate.of(requireNonNull(each.message())).orElse("")));
+      assertThat(estimates)
+          .containsOnly(entry(typed, ""), entry(ofHost, "1500FT AGL"), entry(ofOther, "120 m AGL"));
+      assertThat(node.todo().todoItems()).noneMatch(each -> each.kind() == ItemKind.TEXT);
+    }
   }
 
   @Test
