@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -161,6 +162,8 @@ class BoardRowsBrowserTest {
     try (OfficerBrowser desk = openDesk("en")) {
       desk.navigateTo("/flights");
       assertThat(row(desk, "VIPER21").locator(".where")).containsText("Orbit at Chur");
+      assertThat(row(desk, "HAWK11").locator(".where"))
+          .containsText(Pattern.compile("Orbit at \\D+ \\d{3}°/\\d+"));
       assertThat(row(desk, "DUST41").locator(".where")).containsText("Schwyz and back");
       assertThat(row(desk, "RLF32").locator(".where")).containsText("LSZB–LSZS");
 

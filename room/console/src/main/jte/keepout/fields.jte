@@ -18,9 +18,8 @@
     @template.part.fact(page.text("field.to"), String.join(", ", message.understood().addressees().stream().map(Format::party).toList()))
   @endif
   @template.part.fact(page.text("field.where"), value = @`@template.keepout.changed(page, earlierWhere, label.where())`)
-  @template.part.fact(page.text("field.level"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())`)
   !{var aboveGround = message == null ? null : hotline.api.input.CeilingEstimate.of(message).orElse(null);}
-  @if(aboveGround != null)@template.part.fact(page.text("keep-out.card.estimate"), page.text("keep-out.card.estimated", Format.userText(aboveGround)))@endif
+  @template.part.fact(page.text("field.level"), value = @`@template.keepout.changed(page, earlierLevels, label.levels())@if(aboveGround != null) ${page.text("keep-out.card.estimated", Format.userText(aboveGround))}@endif`)
   !{var ending = message == null ? null : KeepOutPhrases.ending(message.understood());}
   @template.part.fact(page.text("field.when"), value = ending != null ? page.localise(ending) : @`
     @template.keepout.changed(page, earlierStart.equals(start) ? null : earlierStart, start)

@@ -136,6 +136,18 @@ public final class PlaceNames {
     return input.gazetteer().flatMap(all -> all.at(at)).map(Landmark::country);
   }
 
+  /**
+   * Shortens a bearing and distance for a row of a table, in the order in which pilots give a
+   * radial: {@code Thun 124°/12}. A name stays as it is.
+   */
+  public static Sentence shorten(Sentence place) {
+    List<Object> values = place.values();
+    return place.key().equals("place.bearing")
+        ? Sentence.verbatim(
+            values.get(2) + " " + values.get(0) + "/" + values.get(1).toString().replace(" NM", ""))
+        : place;
+  }
+
   private Optional<String> nameAt(Position at) {
     Predicate<Position> isHere = place -> place.distanceMm(at) <= AT_PLACE_MM;
     return ownPoints

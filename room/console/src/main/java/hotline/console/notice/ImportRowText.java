@@ -74,6 +74,7 @@ public record ImportRowText(PageContext page, ImportRow row) {
         .filter(at -> !at.isEmpty())
         .flatMap(at ->
             page.api().fieldReader().placeNames().find(place.name(), at.getFirst(), at.getLast()))
+        .map(PlaceNames::shorten)
         .orElse(Sentence.verbatim(place.name()));
   }
 

@@ -44,7 +44,8 @@ public final class RouteName {
     EnteredSortie sortie = route.sortie();
     List<Leg> legs = sortie == null ? List.of() : sortie.legs();
     PlaceNames names = page.api().fieldReader().placeNames();
-    IntFunction<Optional<Sentence>> nameOf = point -> names.find(route, point);
+    IntFunction<Optional<Sentence>> nameOf =
+        point -> names.find(route, point).map(PlaceNames::shorten);
     return longestOf(SortieLegs.orbitsOf(legs), Kind.STAY)
         .map(stay -> orbitAt(nameOf.apply(stay.row())))
         .orElseGet(() -> ofPoints(nameOf, latLng, longestOf(legs, Kind.LANDING).map(Leg::row)));
@@ -82,7 +83,8 @@ public final class RouteName {
     return page.api()
         .fieldReader()
         .placeNames()
-        .find(latLng.get(2 * point), latLng.get(2 * point + 1));
+        .find(latLng.get(2 * point), latLng.get(2 * point + 1))
+        .map(PlaceNames::shorten);
   }
 
   private static Optional<Leg> longestOf(List<Leg> legs, Kind kind) {
