@@ -163,7 +163,7 @@ class BoardRowsBrowserTest {
       desk.navigateTo("/flights");
       assertThat(row(desk, "VIPER21").locator(".where")).containsText("Orbit at Chur");
       assertThat(row(desk, "HAWK11").locator(".where"))
-          .containsText(Pattern.compile("Orbit at \\D+ \\d{3}°/\\d+"));
+          .containsText(Pattern.compile("Orbit at \\d{3}°/\\d+ Luzern"));
       assertThat(row(desk, "DUST41").locator(".where")).containsText("Schwyz and back");
       assertThat(row(desk, "RLF32").locator(".where")).containsText("LSZB–LSZS");
 

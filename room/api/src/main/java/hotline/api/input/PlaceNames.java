@@ -137,14 +137,14 @@ public final class PlaceNames {
   }
 
   /**
-   * Shortens a bearing and distance for a row of a table, in the order in which pilots give a
-   * radial: {@code Thun 124°/12}. A name stays as it is.
+   * Shortens a bearing and distance for a row of a table, as in {@code 124°/12 Thun}. The name
+   * comes last, so that a cell that is cut off never shows it alone. Any other place is unchanged.
    */
   public static Sentence shorten(Sentence place) {
     List<Object> values = place.values();
     return place.key().equals("place.bearing")
         ? Sentence.verbatim(
-            values.get(2) + " " + values.get(0) + "/" + values.get(1).toString().replace(" NM", ""))
+            values.get(0) + "/" + values.get(1).toString().replace("NM", "") + values.get(2))
         : place;
   }
 

@@ -8,6 +8,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Position;
+import hotline.api.input.PlaceNames;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.query.PointApi.ListedPoint;
@@ -128,6 +129,10 @@ class PlaceNamesTest {
                 .toString())
         .as("Yida, to a party that does not know it")
         .matches("\\d{3}° true \\d+ NM from .*");
+    assertThat(
+            PlaceNames.shorten(line.north().fieldReader().placeNames().name("7.29N 33.13E"))
+                .toString())
+        .isEqualTo("360°/30 Pibor");
     LiveFolder.contents(line.dataFolder(SOUTH))
         .forEach((file, bytes) ->
             assertThat(
