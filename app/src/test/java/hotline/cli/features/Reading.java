@@ -52,11 +52,15 @@ record Reading(String party, String command, JsonNode output) {
   private static final List<String> COMPASS_POINTS =
       List.of("N", "NE", "E", "SE", "S", "SW", "W", "NW");
 
-  /** The present wording of each phrase that release 0.10.0 gave for its stored instructions. */
+  /** The present wording of each phrase that a release gave for its stored instructions. */
   private static final Map<String, String> PRESENT_PHRASES_BY_SAVED =
       Map.of(
           "hold at 46 N 9 E until 1821, climb and maintain FL280-290, then FL120 on leaving the hold",
-          "hold at 46 N 9 E until 1821, climb to FL280-290, on leaving the hold descend to FL120",
+          "hold at 110° true 2 NM from Lugano until 1821, climb to FL280-290, on leaving the hold"
+              + " descend to FL120",
+          "hold at 46 N 9 E until 2111, climb to FL280-290, on leaving the hold descend to FL120",
+          "hold at 110° true 2 NM from Lugano until 2111, climb to FL280-290, on leaving the hold"
+              + " descend to FL120",
           "CLIMBING, hold at 46 N 9 E until 1821, climb and maintain block flight level 280 through"
               + " 290, then flight level 120 on leaving the hold",
           "CLIMBING, hold at 110° true 2 NM from Lugano until 1821, climb to and maintain block flight"
