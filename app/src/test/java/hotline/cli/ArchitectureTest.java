@@ -36,6 +36,7 @@ class ArchitectureTest {
   private static final JavaClasses MAIN_CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("hotline");
 
   /** Maven exposes transitive dependencies, so the compiler alone would allow more than this. */
@@ -59,7 +60,8 @@ class ArchitectureTest {
     "voice, text record api line",
     "oidc, text api",
     "alarms, text api",
-    "node, safetynet flight positions alarms oidc voice text atlas record airspace traffic planner terrain formats spreadsheet connectors api line",
+    "node, safetynet flight positions alarms oidc voice text atlas record airspace traffic planner"
+        + " terrain formats spreadsheet connectors api line",
     "console, text atlas api alarms",
     "simulator, text record airspace api line node",
     "casebook, text airspace api line node console simulator",

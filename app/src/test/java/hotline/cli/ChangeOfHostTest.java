@@ -17,6 +17,7 @@ import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import tools.jackson.databind.JsonNode;
 /** Follows docs/operations/change-of-host.md on a line of three nodes whose host is lost. */
 @GateTest
 @Timeout(400)
+@RealTime
 class ChangeOfHostTest {
   private static final List<String> REMAINING = List.of("south", "east");
 
@@ -143,7 +145,8 @@ class ChangeOfHostTest {
         "south",
         "notice declare --broad --category transit --label S1 --start " + start + " --route",
         singleArgument(
-            "46.84 N 6.91 E [take off, 300 kt] to 46.85 N 9.53 E [FL220, stay 40 min, 10 NM] to 46.84 N 6.91 E [land]"));
+            "46.84 N 6.91 E [take off, 300 kt] to 46.85 N 9.53 E [FL220, stay 40 min, 10 NM] to"
+                + " 46.84 N 6.91 E [land]"));
     line.await("south", "the sortie", api -> ownFlight(api).isPresent());
     line.run(
         "south",

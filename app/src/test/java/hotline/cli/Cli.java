@@ -8,6 +8,7 @@ import java.io.StringWriter;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -46,11 +47,12 @@ public final class Cli {
     StringWriter err = new StringWriter();
     String[] commandArguments =
         Arrays.stream(arguments).flatMap(Cli::flattenArgument).toArray(String[]::new);
-    int code =
+    CommandLine parser =
         Main.commandLine(commandArguments)
             .setOut(new PrintWriter(out, true))
-            .setErr(new PrintWriter(err, true))
-            .execute(commandArguments);
+            .setErr(new PrintWriter(err, true));
+    int code =
+        LineNodes.running().commandEnvironment().call(() -> parser.execute(commandArguments));
     return new CommandResult(code, out.toString(), err.toString());
   }
 

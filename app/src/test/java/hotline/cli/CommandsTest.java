@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.request.WatchRequest;
 import hotline.cli.client.LineClient;
 import hotline.cli.command.ExitCode;
-import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * Runs the commands against two real nodes, which are themselves set up through the command line.
  */
+@RealTime
 class CommandsTest {
   @TempDir private static Path temp;
   private static TwoPartyLine line;
@@ -386,38 +387,6 @@ class CommandsTest {
     assertThat(Cli.run("record export --data", southDir, "--out", copy).code())
         .as("an existing folder is never overwritten")
         .isEqualTo(ExitCode.USAGE);
-  }
-
-  @GateTest
-  @Test
-  void incidentIsClosedByAllPartiesAndReopenedByOne() {
-    String opened =
-        runSuccessfully(
-                "incident open --data",
-                northDir,
-                singleArgument("Lights"),
-                "--start 2026-11-22T10:00Z",
-                "--end 2026-11-22T10:10Z",
-                singleArgument("They shone at us."),
-                "--json")
-            .outputAsJson()
-            .get("id")
-            .asString();
-    String show = "incident show " + opened;
-    awaitJson(southDir, "incident list", all -> hasElementWithField(all, "title", "Lights"));
-    runSuccessfully(
-        "incident close --data", northDir, opened, singleArgument("Nothing is left to say."));
-    awaitJson(southDir, show, shown -> shown.get("closings").get("by").size() == 1);
-    assertThat(runSuccessfully(show, "--data", southDir).out())
-        .contains("for north; open until every party closes it");
-    runSuccessfully("incident close --data", southDir, opened, singleArgument("Nor here."));
-    awaitJson(northDir, show, shown -> shown.get("closings").get("closed").asBoolean());
-    assertThat(runSuccessfully(show, "--data", northDir).out()).contains("Closed by all");
-    assertThat(runSuccessfully("incident list --data", northDir).out()).contains("  closed  ");
-    runSuccessfully(
-        "incident reopen --data", northDir, opened, singleArgument("There is a new recording."));
-    awaitJson(southDir, show, shown -> !shown.get("closings").get("closed").asBoolean());
-    assertThat(runSuccessfully(show, "--data", southDir).out()).contains("reopened by north");
   }
 
   @Test

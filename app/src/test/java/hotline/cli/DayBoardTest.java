@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.RefusalCodes;
-import hotline.api.Reply;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.query.OutlookApi.Finding;
@@ -19,18 +18,12 @@ import hotline.api.view.Certainty;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews;
 import hotline.console.Console;
-import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
@@ -139,7 +132,8 @@ class DayBoardTest {
   void climbIntoAnOrbitIsMetAtItsOwnLevels() {
     var _ = declare(south, "12.1N 12E", "FL030 FL050 10:08 10");
     String legs =
-        "12N 12E [take off 500 ft, 130 kt, rate 500 ft/min] to 12.1N 12E [FL140-150, stay 60 min, 8 NM] to 12.6N 12E";
+        "12N 12E [take off 500 ft, 130 kt, rate 500 ft/min] to 12.1N 12E [FL140-150, stay 60 min, 8"
+            + " NM] to 12.6N 12E";
     var own = declareRoute(north, legs, "10:00");
     awaitConflicts(own, 1);
 
@@ -162,7 +156,8 @@ class DayBoardTest {
   void climbBetweenTwoPartsOfAStayBelongsToTheOrbit() {
     var _ = declare(south, "13.5N 14E", "FL200 FL210 10:32 8");
     String legs =
-        "13N 14E [take off 500 ft, 300 kt, rate 1000 ft/min] to 13.5N 14E [FL150, stay 20 min, 8 NM] to 13.5N 14E [FL260, stay 40 min, 8 NM] to 14N 14E";
+        "13N 14E [take off 500 ft, 300 kt, rate 1000 ft/min] to 13.5N 14E [FL150, stay 20 min, 8"
+            + " NM] to 13.5N 14E [FL260, stay 40 min, 8 NM] to 14N 14E";
     var own = declareRoute(north, legs, "10:00");
     awaitConflicts(own, 1);
 
@@ -217,14 +212,12 @@ class DayBoardTest {
             north.conflicts().conflicts(false).stream()
                 .filter(each -> each.ownEntity().equals(own.entity()))
                 .toList();
-    Await.atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                found.get().size() == count
-                    && found.get().stream()
-                        .allMatch(
-                            it -> it.certainty() == Certainty.EXACT && it.messageId() != null),
-            "the conflicts");
+    line.waitUntil(
+        () ->
+            found.get().size() == count
+                && found.get().stream()
+                    .allMatch(it -> it.certainty() == Certainty.EXACT && it.messageId() != null),
+        "the conflicts");
     return found.get();
   }
 
@@ -332,9 +325,8 @@ class DayBoardTest {
     var agreement =
         new ArrangementRequest.Decide(
             Objects.requireNonNull(proposed.id()), ArrangementRequest.Step.AGREE);
-    Await.atMost(Duration.ofMinutes(1)).until(() -> south.submit(agreement).done(), "South agrees");
-    Await.atMost(Duration.ofMinutes(1))
-        .until(() -> select(own, 0, 0).contains("conflict-number hollow"), "the hollow number");
+    line.waitUntil(() -> south.submit(agreement).done(), "South agrees");
+    line.waitUntil(() -> select(own, 0, 0).contains("conflict-number hollow"), "the hollow number");
 
     assertThat(outlook(own, 0).chosen().conflicts()).isEqualTo(2);
     assertPartialMoveIsRefused(own, 2_000, 0, "end the arrangement");
@@ -352,26 +344,6 @@ class DayBoardTest {
   }
 
   @Test
-  void twoMovesAtOnceDoNotTakeTheSameAirspace() throws Exception {
-    var first = declare(north, "EARLY", "15N 10E", "10:00", false);
-    var second = declare(north, "LATE", "15N 10E", "11:00", false);
-    List<Callable<Reply>> moves =
-        List.of(
-            () -> north.submit(new NoticeRequest.Reschedule(first.entity(), null, 1_800L, null, 1)),
-            () ->
-                north.submit(
-                    new NoticeRequest.Reschedule(second.entity(), null, -1_800L, null, 1)));
-
-    try (ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {
-      assertThat(officers.invokeAll(moves))
-          .extracting(Future::resultNow)
-          .filteredOn(reply -> !reply.done())
-          .extracting(Reply::code)
-          .containsExactly(RefusalCodes.MOVE_CONFLICTS);
-    }
-  }
-
-  @Test
   void flightThatEntersAKeepOutIsMarkedAndCountsAsAConflict() {
     var flight = declare(north, "CLOSED", "5N 10E", "10:00", false);
     String row = "id=\"flight-" + flight.entity();
@@ -383,7 +355,7 @@ class DayBoardTest {
     var sent = north.submit(new KeepOutRequest.SendKeepOut(area, null));
 
     assertThat(sent.done()).as(sent.toString()).isTrue();
-    Await.atMost(Duration.ofMinutes(1)).until(() -> board(onlyConflicts).contains(row), "the row");
+    line.waitUntil(() -> board(onlyConflicts).contains(row), "the row");
     assertThat(board(onlyConflicts)).contains("mark keep-out");
   }
 }

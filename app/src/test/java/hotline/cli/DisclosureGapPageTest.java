@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.console.Console;
-import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +31,7 @@ class DisclosureGapPageTest {
 
   private static String recordPageAfterStart(TwoPartyLine line) throws IOException {
     LineApi api = line.startNode(line.northData).api();
-    Await.atMost(Duration.ofMinutes(1)).until(() -> api.urgentOnly().isEmpty(), "the record opens");
+    line.waitUntil(() -> api.urgentOnly().isEmpty(), "the record opens");
     var request = new Pages.Request("GET", "/record", Map.of(), Map.of(), "", Map.of());
     return new String(new Console(api).renderPage(request).content().toByteArray(), UTF_8);
   }

@@ -14,7 +14,6 @@ import hotline.testkit.LongTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
@@ -69,7 +68,7 @@ class DisputeCommandsTest {
 
   @Test
   void breachIsClaimedAnsweredNarrowedAndCounted() {
-    String before = Instant.now().toString();
+    String before = line.now().toString();
     String breach =
         submitForEntryIndex(
             northDir,
@@ -165,7 +164,7 @@ class DisputeCommandsTest {
             runExpectingRefusal("incident keep --data", northDir, line.scratchFile("genesis"))
                 .err())
         .contains("(not-sealed)");
-    String before = Instant.now().toString();
+    String before = line.now().toString();
     String fact =
         submitForEntryIndex(
             northDir, "incident fact --refers " + volume, incident, singleArgument("Both flew."));
@@ -351,8 +350,8 @@ class DisputeCommandsTest {
     }
     TwoPartyLine.awaitStatus(northDir, "south", "IN_FORCE");
     TwoPartyLine.awaitStatus(southDir, "north", "IN_FORCE");
-    String before = Instant.now().toString();
-    String past = Instant.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS).toString();
+    String before = line.now().toString();
+    String past = line.now().minusSeconds(60).truncatedTo(ChronoUnit.SECONDS).toString();
     runSuccessfully(
         "status suspend --zone east --effective",
         past,

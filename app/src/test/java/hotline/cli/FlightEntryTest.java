@@ -99,7 +99,7 @@ class FlightEntryTest {
   @Test
   void routeWithLevelBandBecomesBlocksAlongTrack() {
     // The flight covers two degrees of the equator in 20 minutes, or 0.1 degrees per minute.
-    Instant departure = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
+    Instant departure = line.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
     String fields = "label=BAND&where=0N 0E to 0N 2E&levels=FL100-200&when=" + departure;
     assertThat(submitFlightForm(northApi, fields + " for 20 min")).isEmpty();
 
@@ -182,7 +182,7 @@ class FlightEntryTest {
 
   @Test
   void timesOfDayAroundPresentResolveToFlightInProgress() {
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    Instant now = line.now().truncatedTo(ChronoUnit.MINUTES);
     List<NoticeRequest.Volume> legs =
         Stream.of(-70, -40, -10, 20)
             .map(minutes -> now.plus(Duration.ofMinutes(minutes)))
@@ -269,7 +269,7 @@ class FlightEntryTest {
 
   @Test
   void alternativeOfARouteMovesInTimeAndIsItselfFree() {
-    Instant noon = Instant.now().plusSeconds(7_200).truncatedTo(ChronoUnit.MINUTES);
+    Instant noon = line.now().plusSeconds(7_200).truncatedTo(ChronoUnit.MINUTES);
     String until = noon.minusSeconds(3_600) + " to " + noon.plusSeconds(180);
     declareNorthFlight("TOWER", "where=3 NM around 30N 30E&levels=GND to UNL&when=" + until);
     var route =

@@ -265,7 +265,7 @@ class FlightPagesTest {
 
   @Test
   void movesAreAppliedToWhatWasEntered() {
-    Instant start = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
+    Instant start = line.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
     var area =
         declare(
             "LOW",
@@ -287,7 +287,7 @@ class FlightPagesTest {
 
   @Test
   void routeOfBlocksKeepsItsTimesWithoutTheBuffer() {
-    Instant start = Instant.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
+    Instant start = line.now().plusSeconds(3_600).truncatedTo(ChronoUnit.MINUTES);
     var route =
         new NoticeRequest.Route(
             List.of("10N 10E", "10N 11E"), null, "fl100", "FL120", start.toString(), "+15", null);
@@ -329,7 +329,7 @@ class FlightPagesTest {
 
   @Test
   void endedFlightOffersOnlyItsRepetition() {
-    Instant start = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    Instant start = line.now().truncatedTo(ChronoUnit.MINUTES);
     var flight =
         declare("DAILY", "where=5 NM around 20N 20E&levels=FL100-110&when=" + start + " for 1 h");
     String state = "/act" + pathOf(flight) + "/state";

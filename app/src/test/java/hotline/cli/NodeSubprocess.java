@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.client.LineClient;
 import hotline.testkit.ChildJvmLauncher;
+import hotline.testkit.TestClock;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -44,6 +45,7 @@ public final class NodeSubprocess implements Closeable {
   record NodeRun(int runNumber, LineClient api) {}
 
   public NodeSubprocess(String party, Path dataDirectory, int port, ProcessSetup processSetup) {
+    TestClock.requireRealTime("A node in a process of its own");
     this.party = party;
     this.processSetup = processSetup;
     this.dataDirectory = dataDirectory;

@@ -17,8 +17,8 @@ import hotline.api.view.NoticeStatus;
 import hotline.api.view.PartyState;
 import hotline.api.view.Views;
 import hotline.console.Console;
-import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,8 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @GateTest
 class OfferedActionsTest {
-  private static final Await AWAIT =
-      Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(10));
   private static final Views.Condition ONLY_PATROLS =
       new Views.Condition("", List.of(new Views.Condition.Rule("patrol", null, null, null, null)));
 
@@ -83,9 +81,10 @@ class OfferedActionsTest {
           accepted(
               parties.get(1),
               new MessageRequest.Stop(List.of("east"), null, null, null, null, null, null, null));
-      AWAIT.until(
-          () -> parties.stream().allMatch(each -> each.messages().message(stop).isPresent()),
-          () -> "the STOP");
+      LineNodes.running()
+          .waitUntil(
+              () -> parties.stream().allMatch(each -> each.messages().message(stop).isPresent()),
+              () -> "the STOP");
       assertThat(page("/messages/" + stop))
           .contains("STOP from South to East", "not addressed to you")
           .doesNotContain(stop + "/answer", stop + "/accept");
@@ -137,6 +136,7 @@ class OfferedActionsTest {
   }
 
   @Test
+  @RealTime
   void declarationDuringAReloadIsNeverBlamedOnTheDisk() throws Exception {
     try (TwoPartyLine line = new TwoPartyLine(folder)) {
       start(line);
@@ -144,12 +144,13 @@ class OfferedActionsTest {
           CompletableFuture.runAsync(
               () -> IntStream.range(0, 4).forEach(_ -> line.reloadNode(line.southData)));
       Set<String> codes = new HashSet<>();
-      AWAIT.until(
-          () -> {
-            codes.add(parties.get(1).submit(flight("transit", Duration.ofHours(3))).code());
-            return reloads.isDone();
-          },
-          () -> "the reloads");
+      LineNodes.running()
+          .waitUntil(
+              () -> {
+                codes.add(parties.get(1).submit(flight("transit", Duration.ofHours(3))).code());
+                return reloads.isDone();
+              },
+              () -> "the reloads");
       reloads.get();
       assertThat(codes).isNotEmpty().doesNotContain(RefusalCodes.DISK);
     }
@@ -305,11 +306,12 @@ class OfferedActionsTest {
   private String accepted(LineApi party, Request request) {
     Reply reply = party.submit(request);
     assertThat(reply.done()).as("%s: %s", request, reply).isTrue();
-    AWAIT.until(() -> party.line().outbox().waiting() == 0, () -> "the entry");
+    LineNodes.running().waitUntil(() -> party.line().outbox().waiting() == 0, () -> "the entry");
     long size = party.line().record().size();
-    AWAIT.until(
-        () -> parties.stream().allMatch(each -> each.line().record().size() >= size),
-        () -> "the copies");
+    LineNodes.running()
+        .waitUntil(
+            () -> parties.stream().allMatch(each -> each.line().record().size() >= size),
+            () -> "the copies");
     return String.valueOf(reply.id());
   }
 
@@ -326,7 +328,7 @@ class OfferedActionsTest {
   /** Returns a flight at a place of its own, so that no conflict makes it movable. */
   private NoticeRequest.Declare flight(String category, Duration lead) {
     flightCount++;
-    Instant start = Instant.now().plus(lead);
+    Instant start = LineNodes.running().clock().instant().plus(lead);
     var volume =
         new NoticeRequest.Volume(
             List.of("47 N " + (2 * flightCount % 180) + " E"),

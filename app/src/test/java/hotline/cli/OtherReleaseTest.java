@@ -12,6 +12,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,8 +54,9 @@ class OtherReleaseTest {
       assertThat(Cli.runExpectingRefusal("notice show N-0000 --data", line.northData).err())
           .doesNotContain("The node runs");
       var url = URI.create(TwoPartyLine.apiAddress(line.northData) + "/peer/v1/release");
-      try (var body = url.toURL().openStream()) {
-        assertThat(new String(body.readAllBytes(), StandardCharsets.US_ASCII)).startsWith(OWN);
+      try (HttpClient client = TwoPartyLine.newHttpClient()) {
+        assertThat(client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString()).body())
+            .startsWith(OWN);
       }
     }
   }

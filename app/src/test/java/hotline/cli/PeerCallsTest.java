@@ -25,6 +25,7 @@ class PeerCallsTest {
   private static final JavaClasses NODE_CLASSES =
       new ClassFileImporter()
           .withImportOption(new ImportOption.DoNotIncludeTests())
+          .withImportOption(location -> !location.contains("-tests.jar"))
           .importPackages("hotline.node");
 
   @Test

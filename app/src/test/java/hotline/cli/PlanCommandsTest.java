@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,8 +18,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -27,21 +28,22 @@ import tools.jackson.databind.json.JsonMapper;
 /** Tests the planner's commands and HTTP operations against two real nodes. */
 @GateTest
 class PlanCommandsTest {
-  @TempDir private static Path folder;
-  private static TwoPartyLine line;
+  @TempDir private Path folder;
+  private TwoPartyLine line;
 
-  @BeforeAll
-  static void startLine() throws IOException {
+  @BeforeEach
+  void startLine() throws IOException {
     line = new TwoPartyLine(folder).startBothNodes().agreeOnFirstTerms();
   }
 
-  @AfterAll
-  static void stopLine() throws IOException {
+  @AfterEach
+  void stopLine() throws IOException {
     line.close();
   }
 
   @Test
   @LongTest
+  @RealTime
   void planCanUseDoubledLimitsAndBeAppliedInPart() {
     String easy = declareConflictingFlights("EASY", "46.3 N 6.5 E", "FL310", "FL320");
     String deep = declareConflictingFlights("DEEP", "46.3 N 7.5 E", "FL310", "FL340");
@@ -120,8 +122,7 @@ class PlanCommandsTest {
   }
 
   /** Declares the same block for both parties, and returns the reference of South's. */
-  private static String declareConflictingFlights(
-      String label, String at, String floor, String ceiling) {
+  private String declareConflictingFlights(String label, String at, String floor, String ceiling) {
     String first = declareFlight(line.northData, label, at, floor, ceiling);
     awaitJson(line.southData, "notice list", all -> hasElementWithField(all, "reference", first));
     String later = declareFlight(line.southData, label, at, floor, ceiling);
@@ -134,8 +135,7 @@ class PlanCommandsTest {
     return later;
   }
 
-  private static String declareFlight(
-      Path party, String label, String at, String floor, String ceiling) {
+  private String declareFlight(Path party, String label, String at, String floor, String ceiling) {
     runSuccessfully(
         "notice declare --category transit --start 2030-01-01T10:00Z --end 2030-01-01T11:00Z",
         "--label " + label + " --floor " + floor + " --ceiling " + ceiling,
@@ -154,9 +154,9 @@ class PlanCommandsTest {
         .asString();
   }
 
-  private static HttpResponse<String> postToSouth(String path, String body) throws Exception {
+  private HttpResponse<String> postToSouth(String path, String body) throws Exception {
     String token = Files.readString(line.southData.resolve("api.token")).strip();
-    try (HttpClient client = HttpClient.newHttpClient()) {
+    try (HttpClient client = TwoPartyLine.newHttpClient()) {
       return client.send(
           HttpRequest.newBuilder(
                   URI.create(TwoPartyLine.apiAddress(line.southData)).resolve("/line/v1/" + path))

@@ -230,7 +230,8 @@ class SortieEntryTest {
     southDeclares("5 NM around 46.5N 6.3E", "GND", "FL100", 2);
     declare(
         "/notices/new",
-        "label=BASE&when=+2&where=Geneva, CH [take off 1411 ft, 120 kt] to 46.5N 6.3E [FL050, land 1400 ft]");
+        "label=BASE&when=+2&where=Geneva, CH [take off 1411 ft, 120 kt] to 46.5N 6.3E [FL050, land"
+            + " 1400 ft]");
     FlightViews.Notice flight = flight("BASE");
 
     execute(new NoticeRequest.Ready(flight.entity()));
@@ -278,7 +279,7 @@ class SortieEntryTest {
 
   @Test
   void sheetDeclaresASortieOnceAndTheExportHasItsMovedLegs() {
-    String day = LocalDate.now(ZoneOffset.UTC).plusDays(3).toString();
+    String day = LocalDate.ofInstant(line.now(), ZoneOffset.UTC).plusDays(3).toString();
     byte[] sheet =
         "ref,call sign,category,date,start (UTC),route\n1,SHEET,transit,%s,06:30,\"%s\"\n"
             .formatted(day, TEXT.replace("Chur [FL220]", "Chur"))

@@ -7,11 +7,9 @@ import hotline.api.query.LineApi;
 import hotline.api.view.TermsState;
 import hotline.api.view.Views;
 import hotline.cli.setup.PartyFolder;
+import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.wiring.Environment;
-import hotline.node.wiring.NoPages;
 import hotline.node.wiring.Node;
-import hotline.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,17 +24,16 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * A line of North, which hosts, South and East. It is founded with {@code hotline setup}, and its
- * nodes run in the test's process and call each other over TLS.
+ * A line of North, which hosts, South and East. It is founded through the command line, and its
+ * nodes run in the test's process. In a test that is marked {@code RealTime} they call each other
+ * over TLS, and otherwise they are {@link SimulatedNodes}.
  */
 final class ThreePartyLine implements AutoCloseable {
-  private static final Await AWAIT =
-      Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(50));
-
+  private final LineNodes runner = LineNodes.forRunningTest();
   private final Path folder;
   private final Map<String, Node> nodes = new HashMap<>();
 
-  /** The difference between the clocks of the running nodes and the system's clock. */
+  /** The difference between the clocks of the running nodes and that of their threads. */
   volatile Duration clockOffset = Duration.ZERO;
 
   ThreePartyLine(Path folder) {
@@ -51,6 +48,39 @@ final class ThreePartyLine implements AutoCloseable {
 
   /** Founds the line, and starts the three nodes. */
   void foundWithoutTerms() throws IOException {
+    if (runner instanceof SimulatedNodes) {
+      foundWithoutTls();
+    } else {
+      foundWithTls();
+    }
+    start("north", "south", "east");
+    await("north", "the first entry", api -> api.line().record().size() > 0);
+  }
+
+  private void foundWithoutTls() throws IOException {
+    List<String> parties = List.of("north", "south", "east");
+    String hostAddress = freeAddress();
+    for (String party : parties) {
+      run(
+          party,
+          "party export --disclosure exact --plain-peers --party " + party,
+          party.equals("north")
+              ? "--listen " + hostAddress
+              : "--listen %s --host north --follow http://%s".formatted(freeAddress(), hostAddress),
+          "--out",
+          path(party + ".party"));
+    }
+    for (String party : parties) {
+      parties.stream()
+          .filter(other -> !other.equals(party))
+          .forEach(other -> run(party, "party add", path(other + ".party")));
+    }
+    run("north", "line found Test --out", path("north.line"));
+    run("south", "line join", path("north.line"));
+    run("east", "line join", path("north.line"));
+  }
+
+  private void foundWithTls() throws IOException {
     String hostAddress = freeAddress();
     for (String party : List.of("north", "south", "east")) {
       run(
@@ -67,8 +97,6 @@ final class ThreePartyLine implements AutoCloseable {
     run("north", "setup", file("south.party"), file("east.party"), "--out", path("north.line"));
     run("south", "setup", file("north.line"));
     run("east", "setup", file("north.line"));
-    start("north", "south", "east");
-    await("north", "the first entry", api -> api.line().record().size() > 0);
   }
 
   /** Drafts and proposes first terms with the given category, and returns their hash. */
@@ -131,27 +159,17 @@ final class ThreePartyLine implements AutoCloseable {
 
   /** Starts the nodes of the named folders, as {@code hotline up} does. */
   void start(String... folders) throws IOException {
-    Environment real = Environment.production();
-    Environment environment =
-        new Environment(
-            () -> real.clock().instant().plus(clockOffset),
-            real.random(),
-            real.transportFactory(),
-            true);
     for (String name : folders) {
       Path data = path(name);
-      nodes.put(
-          name,
-          Node.start(
-              PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings(),
-              _ -> new NoPages(),
-              environment));
+      NodeConfig config =
+          PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings();
+      nodes.put(name, runner.start(config, () -> runner.clock().instant().plus(clockOffset)));
     }
   }
 
   void stop(String... folders) throws IOException {
     for (String name : folders) {
-      Objects.requireNonNull(nodes.remove(name)).close();
+      runner.stop(Objects.requireNonNull(nodes.remove(name)));
     }
   }
 
@@ -160,7 +178,7 @@ final class ThreePartyLine implements AutoCloseable {
   }
 
   void await(String party, String description, Predicate<LineApi> condition) {
-    AWAIT.until(
+    runner.waitUntil(
         () -> condition.test(api(party)),
         () -> description + " at " + party + ", which shows " + api(party).line());
   }

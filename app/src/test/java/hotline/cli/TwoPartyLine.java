@@ -4,30 +4,32 @@ import static hotline.cli.Cli.runSuccessfully;
 import static hotline.cli.Cli.singleArgument;
 
 import hotline.cli.setup.PartyFolder;
-import hotline.console.Console;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.wiring.Node;
-import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import java.io.IOException;
+import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
  * A test line between North, which hosts, and South. It is set up through the command line, and its
- * nodes run in the test's process.
+ * nodes run in the test's process. They are {@link SimulatedNodes}, unless the test is marked
+ * {@code RealTime} or {@code InBrowser}.
  */
 public final class TwoPartyLine implements AutoCloseable {
 
   private final Path folder;
+  private final LineNodes runner = LineNodes.forRunningTest();
   private final Map<Path, Node> nodes = new HashMap<>();
 
   /** North's data folder. */
@@ -113,9 +115,19 @@ public final class TwoPartyLine implements AutoCloseable {
   /** Starts a node as {@code hotline up} does, in this process. */
   public Node startNode(Path data) throws IOException {
     PartyFolder party = PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data));
-    Node node = Node.start(party.settings(), Console::new);
+    Node node = runner.start(party.settings(), runner.clock());
     nodes.put(data, node);
     return node;
+  }
+
+  /** Returns the time on the nodes' clock. */
+  public Instant now() {
+    return runner.clock().instant();
+  }
+
+  /** Lets time pass until the condition holds, and fails after two minutes. */
+  public void waitUntil(BooleanSupplier condition, String description) {
+    runner.waitUntil(condition, () -> description);
   }
 
   /** Reloads a node of this process as SIGHUP does. */
@@ -128,7 +140,7 @@ public final class TwoPartyLine implements AutoCloseable {
   public void stopNode(Path data) throws IOException {
     Node node = nodes.remove(data);
     if (node != null) {
-      node.close();
+      runner.stop(node);
     }
   }
 
@@ -191,6 +203,11 @@ public final class TwoPartyLine implements AutoCloseable {
     return Files.readString(data.resolve("api.url")).strip();
   }
 
+  /** Returns a client for the running nodes, which needs no socket if they are simulated. */
+  static HttpClient newHttpClient() {
+    return LineNodes.running().commandEnvironment().clientFactory().apply(HttpClient.newBuilder());
+  }
+
   /** Returns the path of a scratch file next to the data folders. */
   public Path scratchFile(String name) {
     return folder.resolve(name + ".file");
@@ -212,9 +229,8 @@ public final class TwoPartyLine implements AutoCloseable {
   /** Repeats a command until its JSON output satisfies a condition, and returns that output. */
   public static JsonNode awaitJson(Path data, String command, Predicate<JsonNode> condition) {
     var output = new AtomicReference<JsonNode>(MissingNode.getInstance());
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(50))
-        .until(
+    LineNodes.running()
+        .waitUntil(
             () -> condition.test(output.updateAndGet(_ -> runForJson(data, command))),
             () -> command + ", whose last output was " + output);
     return output.get();

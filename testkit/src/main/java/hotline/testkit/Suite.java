@@ -127,15 +127,7 @@ public enum Suite {
         return this == LONG;
       }
     }
-    if (isMarkedRealTime(testClass, method)) {
-      return this != QUICK;
-    }
     // The gate follows the quick suite, which has already run this test.
     return this != GATE || usesRatis(testClass);
-  }
-
-  static boolean isMarkedRealTime(Class<?> testClass, Method method) {
-    return testClass.isAnnotationPresent(RealTime.class)
-        || method.isAnnotationPresent(RealTime.class);
   }
 }

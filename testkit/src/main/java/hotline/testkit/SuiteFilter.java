@@ -5,8 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -20,14 +18,6 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
  * <p>Nothing is removed when tests are chosen by hand, with {@code -Dtest} or in an IDE.
  */
 public final class SuiteFilter implements PostDiscoveryFilter {
-  /** The modules whose tests are about threads, ports or processes, and so need no mark. */
-  private static final Set<String> REAL_TIME_MODULES =
-      Set.of("transport", "urgent", "replica", "web", "connectors", "voice", "interop", "app");
-
-  /** Matches the classes of such packages in the module {@code server}. */
-  private static final Pattern REAL_TIME_PACKAGE_PATTERN =
-      Pattern.compile("hotline\\.node\\.(tls|sso|web|watch\\.feed)\\..*");
-
   private final Map<ClassLoader, SuiteUsers> suiteUsersByLoader = new HashMap<>();
 
   /** Creates the filter. JUnit calls this constructor when it loads the class as a service. */
@@ -53,12 +43,15 @@ public final class SuiteFilter implements PostDiscoveryFilter {
   }
 
   static String stageOf(Class<?> type, Method method) {
-    return Suite.isMarkedRealTime(type, method)
-            || type.isAnnotationPresent(InBrowser.class)
-            || REAL_TIME_MODULES.contains(moduleOf(type))
-            || REAL_TIME_PACKAGE_PATTERN.matcher(type.getName()).matches()
-        ? "real-time"
-        : "simulated";
+    return isRealTime(type, method) ? "real-time" : "simulated";
+  }
+
+  static boolean isRealTime(Class<?> type, Method method) {
+    return isRealTime(type) || method.isAnnotationPresent(RealTime.class);
+  }
+
+  static boolean isRealTime(Class<?> type) {
+    return type.isAnnotationPresent(RealTime.class) || type.isAnnotationPresent(InBrowser.class);
   }
 
   /**

@@ -1,6 +1,7 @@
 package hotline.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
 import java.util.List;
@@ -47,16 +48,16 @@ class SuiteTest {
   }
 
   @Test
-  void quickSuiteAlwaysRunsOnlyUnannotatedTests() {
-    assertThat(testsIn(Suite.QUICK, AnnotatedSamples.class)).containsExactly("unannotatedTest");
+  void quickSuiteRunsTheTestsThatNameNoOtherSuite() {
+    assertThat(testsIn(Suite.QUICK, AnnotatedSamples.class))
+        .containsExactly("realTimeTest", "unannotatedTest");
     assertThat(List.of(GateSamples.class, LongSamples.class, BrowserSamples.class))
         .allSatisfy(samples -> assertThat(testsIn(Suite.QUICK, samples)).isEmpty());
   }
 
   @Test
   void gateRepeatsAQuickTestOnlyWithRatis() {
-    assertThat(testsIn(Suite.GATE, AnnotatedSamples.class))
-        .containsExactly("gateTest", "realTimeTest");
+    assertThat(testsIn(Suite.GATE, AnnotatedSamples.class)).containsExactly("gateTest");
     assertThat(testsIn(Suite.GATE, RatisSamples.class))
         .containsExactly("gateTest", "realTimeTest", "unannotatedTest");
     assertThat(Suite.values())
@@ -91,6 +92,18 @@ class SuiteTest {
     assertThat(SuiteFilter.stageOf(GateSamples.class, unannotated)).isEqualTo("simulated");
     assertThat(SuiteFilter.stageOf(GateSamples.class, marked)).isEqualTo("real-time");
     assertThat(SuiteFilter.stageOf(BrowserSamples.class, unannotated)).isEqualTo("real-time");
+  }
+
+  @Test
+  void realTimeFixtureRefusesAnUnmarkedTest() {
+    assertThatThrownBy(() -> TestClock.requireRealTime("A port"))
+        .hasMessage("A port uses real time, so its test must be marked @RealTime");
+  }
+
+  @Test
+  @RealTime
+  void markedTestRunsInRealTime() {
+    assertThat(TestClock.isRealTime()).isTrue();
   }
 
   @Test

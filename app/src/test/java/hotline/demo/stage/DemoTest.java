@@ -23,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
  * processes.
  */
 @GateTest
-@RealTime
 class DemoTest {
   @TempDir private Path temp;
 
   @Test
   @LongTest
+  @RealTime
   void demoPassesAllItsChecks() throws IOException {
     Path savedDataDirectory = temp.resolve("kept data");
     Process demo =

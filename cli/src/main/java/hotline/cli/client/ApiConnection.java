@@ -79,7 +79,7 @@ final class ApiConnection implements AutoCloseable {
             .version(HttpClient.Version.HTTP_1_1)
             .connectTimeout(CONNECT_TIMEOUT);
     tls.ifPresent(client::sslContext);
-    this.http = client.build();
+    this.http = CommandEnvironment.current().clientFactory().apply(client);
   }
 
   /** Sends a GET request and returns the body of the response, or empty if the status is 404. */

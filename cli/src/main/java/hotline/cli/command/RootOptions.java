@@ -4,6 +4,7 @@ import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.api.request.KeyRequest;
 import hotline.api.view.Views;
+import hotline.cli.client.CommandEnvironment;
 import hotline.cli.client.FileException;
 import hotline.cli.client.LineClient;
 import hotline.line.body.KeyBody;
@@ -18,7 +19,6 @@ import hotline.record.statement.Statement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.HexFormat;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -120,6 +120,13 @@ public final class RootOptions {
 
   private static Statement signStatement(
       SigningKey key, LineId line, String party, Mode mode, KeyBody body) {
-    return RootStatement.sign(key, line, party, mode, body, new SecureRandom(), Instant.now());
+    return RootStatement.sign(
+        key,
+        line,
+        party,
+        mode,
+        body,
+        new SecureRandom(),
+        CommandEnvironment.current().clock().instant());
   }
 }

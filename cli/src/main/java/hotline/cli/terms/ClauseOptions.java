@@ -1,6 +1,7 @@
 package hotline.cli.terms;
 
 import hotline.api.query.ImportApi;
+import hotline.cli.client.CommandEnvironment;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.setup.GuestFiles;
 import hotline.cli.setup.SheetEditor;
@@ -10,7 +11,6 @@ import hotline.line.terms.Terms;
 import hotline.line.terms.ZoneFields;
 import hotline.node.service.terms.DraftedLines;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -92,7 +92,7 @@ final class ClauseOptions {
             Optional.of(positions)
                 .filter(each -> each.matches("(?i).*\\.(geojson|json|kml|kmz)"))
                 .map(name -> node.readFile(Path.of(name), ImportApi.IMPORT_BYTES_MAX)));
-    Terms terms = edit.buildTerms(Instant.now(), lines);
+    Terms terms = edit.buildTerms(CommandEnvironment.current().clock().instant(), lines);
     node.printUnlessJson(
         output -> lines.notes().forEach(each -> output.printLine(each.toString())));
     return terms;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.connectors.spi.SettingsTable;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * distribute. All formats must yield the same key and certificates.
  */
 @LongTest
+@RealTime
 class TakCredentialsTest {
   private static final String CREATE_CREDENTIALS_SCRIPT =
       """
@@ -85,7 +87,8 @@ class TakCredentialsTest {
             "certificate=client.p12 truststore=truststore-root.p12",
             "certificate=client.p12",
             "certificate=client.p12 truststore=root.jks",
-            "certificate=modern.p12 password=other truststore=unnamed.p12 truststore-password=atakatak",
+            "certificate=modern.p12 password=other truststore=unnamed.p12"
+                + " truststore-password=atakatak",
             "certificate=client.pem key=client.key truststore=ca-trusted.pem",
             "certificate=client.pem key=old.key",
             "package=package.zip",

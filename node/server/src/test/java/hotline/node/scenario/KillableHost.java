@@ -92,7 +92,7 @@ public final class KillableHost {
 
   /** Creates a line with terms in force, stops it, and returns the host's data folder. */
   public static Path createHostFolder(Path folder) throws IOException {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms()) {
+    try (TwoNodes line = TwoNodes.forRunningTest(folder).start().agreeOnTerms()) {
       return line.dataFolder(TwoNodes.NORTH).toRealPath();
     }
   }

@@ -6,6 +6,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.node.order.Sequencer;
 import hotline.node.watch.feed.FeedDriver;
 import hotline.node.wiring.Node;
+import hotline.testkit.TestClock;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -31,6 +32,7 @@ record ScenarioTime(InstantSource clock, Threads threads, SecureRandom random) {
   }
 
   static ScenarioTime real() {
+    TestClock.requireRealTime("A line on real threads");
     return new ScenarioTime(InstantSource.system(), Threads.system(), new SecureRandom());
   }
 

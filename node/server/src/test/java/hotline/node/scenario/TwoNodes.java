@@ -46,11 +46,13 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.site.SiteConfig;
 import hotline.node.store.NodeDatabase;
+import hotline.node.watch.feed.FeedDriver;
 import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.oidc.SsoConfig;
 import hotline.record.statement.Mode;
 import hotline.testkit.RealTime;
+import hotline.testkit.TestClock;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -63,6 +65,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -140,6 +143,11 @@ public final class TwoNodes implements AutoCloseable {
     return new TwoNodes(folder, rules, ScenarioTime.real());
   }
 
+  /** Founds a line in real time if the running test is marked for it, for a shared fixture. */
+  public static TwoNodes forRunningTest(Path folder) throws IOException {
+    return TestClock.isRealTime() ? inRealTime(folder) : new TwoNodes(folder);
+  }
+
   private TwoNodes(Path folder, RulesVersion rules, ScenarioTime time) throws IOException {
     this.folder = folder;
     this.time = time;
@@ -206,6 +214,9 @@ public final class TwoNodes implements AutoCloseable {
   public volatile TrafficConfig northTrafficConfig = TrafficConfig.WITHOUT_FEEDS;
 
   public volatile TrafficConfig southTrafficConfig = TrafficConfig.WITHOUT_FEEDS;
+
+  /** The source of all feeds of nodes that start later, if it is not their configured one. */
+  public volatile @Nullable FeedDriver feedDriver;
 
   /** The thread provider for nodes that are started after this field is set. */
   public volatile Threads threads;
@@ -302,7 +313,8 @@ public final class TwoNodes implements AutoCloseable {
                 time.adapt(sequencerFactory),
                 NodeDatabase.Opener.FILE_OPENER,
                 snapshotIntervalEntries,
-                time.feedDriver(() -> config(party).traffic()),
+                Objects.requireNonNullElse(
+                    feedDriver, time.feedDriver(() -> config(party).traffic())),
                 limits));
     nodes.put(party, node);
     return node;

@@ -200,6 +200,20 @@ public final class LineServer implements AutoCloseable {
     return server;
   }
 
+  /**
+   * Creates a server for a simulated node. It does not listen, and answers only {@link #respondTo}.
+   */
+  public static LineServer withoutPort(
+      ServerConfig settings, LineApi line, PeerEndpoints peers, Pages pages) throws IOException {
+    SingleSignOn none = SingleSignOn.none(settings.dataFolder());
+    return new LineServer(settings, line, peers, pages, () -> "", none, LayerSource.NONE);
+  }
+
+  /** Answers a request for a page or the API that has not arrived through the port. */
+  public WebResponse respondTo(WebRequest request) {
+    return HttpAdapter.respond(request.method(), () -> dispatch(request));
+  }
+
   private static String sessionCookieName(ServerConfig settings, ApiToken token) {
     return "hotline-" + settings.party() + "-" + settings.node() + "-" + token.fingerprint();
   }

@@ -15,7 +15,6 @@ import hotline.record.statement.LineId;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
  * with the same published record, in which each entry's Raft index equals its index in the record.
  */
 @GateTest
-@RealTime
 class RecordMachineTest {
   /** A number of entries that is too large to be fetched in one query. */
   private static final int MISSING_ENTRY_COUNT = 300;

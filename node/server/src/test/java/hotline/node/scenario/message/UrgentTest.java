@@ -142,6 +142,7 @@ class UrgentTest {
    * North's urgent endpoint blocks until the end of the test, so the test would hang if South's
    * reply to its officer waited for the delivery.
    */
+  @GateTest
   @RealTime
   @Test
   void replyDoesNotWaitForAnUnresponsiveRecipient() throws Exception {

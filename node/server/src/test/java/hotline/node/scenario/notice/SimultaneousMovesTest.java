@@ -58,6 +58,24 @@ class SimultaneousMovesTest {
   }
 
   @Test
+  void twoMovesAtOnceDoNotTakeTheSameAirspace(@TempDir Path folder) throws Exception {
+    try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
+        ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {
+      Instant start = line.clock.instant().plusSeconds(7_200);
+      String early = declare(line, "HAWK1", start);
+      String late = declare(line, "HAWK2", start.plusSeconds(3_600));
+      List<Callable<Reply>> moves =
+          List.of(() -> reschedule(line, early, 1_800), () -> reschedule(line, late, -1_800));
+
+      assertThat(officers.invokeAll(moves))
+          .extracting(Future::resultNow)
+          .filteredOn(reply -> !reply.done())
+          .extracting(Reply::code)
+          .containsExactly(RefusalCodes.MOVE_CONFLICTS);
+    }
+  }
+
+  @Test
   void everyOneOfManyFreeMovesIsApplied(@TempDir Path folder) throws Exception {
     try (TwoNodes line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
         ExecutorService officers = Executors.newVirtualThreadPerTaskExecutor()) {

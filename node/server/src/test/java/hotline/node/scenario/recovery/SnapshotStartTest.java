@@ -41,13 +41,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests real nodes that start from snapshots. */
 @GateTest
-@RealTime
 class SnapshotStartTest {
   private static final int SNAPSHOT_INTERVAL_ENTRIES = 4;
   private static final String STATE_UNCONFIRMED_WARNING_CODE = "state-unconfirmed";
@@ -62,16 +62,20 @@ class SnapshotStartTest {
   private volatile boolean snapshotVerificationEnabled;
 
   private final class PausableVerificationThreads implements Threads {
-    private final Threads systemThreads = Threads.system();
+    private final Threads delegate;
+
+    PausableVerificationThreads(Threads delegate) {
+      this.delegate = delegate;
+    }
 
     @Override
     public Loop newLoop(String name, Duration gather, Loop.IterationTask round) {
-      return systemThreads.newLoop(name, gather, round);
+      return delegate.newLoop(name, gather, round);
     }
 
     @Override
     public Loop newDiskWriterLoop(String name, Duration gather, Loop.IterationTask round) {
-      return systemThreads.newDiskWriterLoop(
+      return delegate.newDiskWriterLoop(
           name,
           gather,
           () ->
@@ -82,12 +86,17 @@ class SnapshotStartTest {
 
     @Override
     public long nanoTime() {
-      return systemThreads.nanoTime();
+      return delegate.nanoTime();
     }
 
     @Override
     public Duration allowedBlockingTime(Duration max) {
-      return max;
+      return delegate.allowedBlockingTime(max);
+    }
+
+    @Override
+    public Duration allowedBlockingTimeUntil(BooleanSupplier condition, Duration max) {
+      return delegate.allowedBlockingTimeUntil(condition, max);
     }
   }
 
@@ -129,6 +138,7 @@ class SnapshotStartTest {
   }
 
   @Test
+  @RealTime
   void unresponsivePartyDoesNotDelayTheHost() throws IOException {
     CompletableFuture<PeerEndpoints.PeerReply> withheld = new CompletableFuture<>();
     try (TwoNodes line = createLineWithStoppedHost()) {
@@ -339,9 +349,9 @@ class SnapshotStartTest {
   }
 
   private TwoNodes createLineWithStoppedHost() throws IOException {
-    TwoNodes line = TwoNodes.inRealTime(folder).useRatis();
+    TwoNodes line = TwoNodes.forRunningTest(folder).useRatis();
     line.snapshotIntervalEntries = SNAPSHOT_INTERVAL_ENTRIES;
-    line.threads = new PausableVerificationThreads();
+    line.threads = new PausableVerificationThreads(line.threads);
     line.start().agreeOnTerms();
     // The first message precedes every snapshot from which a node may start.
     for (int i = 0; i < 2 * SNAPSHOT_INTERVAL_ENTRIES; i++) {

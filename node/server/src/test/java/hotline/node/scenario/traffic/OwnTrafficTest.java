@@ -49,14 +49,13 @@ import org.junit.jupiter.api.io.TempDir;
  * nonconforming, but receives its position only if the terms require telemetry.
  */
 @GateTest
-@RealTime
 class OwnTrafficTest {
   private static final String ICAO_ADDRESS = "4b9a17";
   private static final int FLIGHT_DURATION_S = 240;
 
   /**
    * The number of seconds at the start of the flight whose positions the leak check searches for.
-   * On any reasonable machine, the test ends before the feed has replayed that many.
+   * The test ends before the feed has replayed that many.
    */
   private static final int LEAK_CHECK_DURATION_S = 30;
 
@@ -133,7 +132,7 @@ class OwnTrafficTest {
   /** Telemetry is sent only if the terms require it, and only while the notice is NONCONFORMING. */
   @Test
   void telemetryIsSentWhileTheFlightIsNonconforming() throws IOException {
-    TwoNodes line = TwoNodes.inRealTime(folder);
+    TwoNodes line = new TwoNodes(folder);
     line.northTrafficConfig = writeTrafficConfig(ConformanceConfig.ReportingMode.PROPOSE);
     try (line) {
       line.start()
@@ -174,6 +173,7 @@ class OwnTrafficTest {
    */
   @Test
   @LongTest
+  @RealTime
   void slowRecipientDoesNotDelayTelemetryToOthers() throws IOException {
     CountDownLatch bothReceivedLatch = new CountDownLatch(2);
     try (ThreeNodes line =
@@ -227,7 +227,7 @@ class OwnTrafficTest {
   }
 
   private TwoNodes startLine(ConformanceConfig.ReportingMode reportingMode) throws IOException {
-    TwoNodes line = TwoNodes.inRealTime(folder);
+    TwoNodes line = new TwoNodes(folder);
     line.northTrafficConfig = writeTrafficConfig(reportingMode);
     line.interceptSouth(south -> withCaptureOfBytesFromNorth(south, true));
     line.interceptNorth(north -> withCaptureOfBytesFromNorth(north, false));

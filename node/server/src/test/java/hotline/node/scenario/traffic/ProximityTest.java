@@ -20,22 +20,18 @@ import hotline.api.view.traffic.ProximityViews;
 import hotline.api.view.traffic.ProximityViews.Warning;
 import hotline.api.view.traffic.TrafficViews;
 import hotline.api.view.traffic.TrafficWarning;
+import hotline.node.base.Threads;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
+import hotline.node.watch.feed.FeedDriver;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -46,21 +42,27 @@ import org.junit.jupiter.api.io.TempDir;
  * (GNSS) heights. The data passes from a simulated surveillance receiver to North's API.
  */
 @GateTest
-@RealTime
 class ProximityTest {
   @TempDir private Path folder;
 
   /**
-   * A simulated surveillance receiver on the loopback interface. It sends the same lines in the SBS
-   * (BaseStation) format every 100 ms.
+   * A simulated surveillance receiver of North. It sends the same lines in the SBS (BaseStation)
+   * format every 100 ms.
    */
-  private static final class FakeSbsReceiver implements AutoCloseable {
-    private final ServerSocket server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress());
-    private final CountDownLatch closedLatch = new CountDownLatch(1);
-    private volatile String sbsLines = "";
+  private static final class FakeSbsReceiver implements FeedDriver {
+    private final Threads threads;
+    private String sbsLines = "";
 
-    FakeSbsReceiver() throws IOException {
-      Thread.ofVirtual().start(this::serveSbsLines);
+    FakeSbsReceiver(TwoNodes line) {
+      threads = line.threads;
+      line.feedDriver = this;
+      line.northTrafficConfig =
+          new TrafficConfig(
+              List.of(new FeedConfig("tower", FeedKind.SBS, "127.0.0.1:9", null, 1, true)),
+              null,
+              TrafficConfig.DEFAULT_JITTER_FT,
+              TrafficConfig.DEFAULT_LOOK_AHEAD_S,
+              ConformanceConfig.DEFAULT);
     }
 
     /**
@@ -77,33 +79,19 @@ class ProximityTest {
       sbsLines = all.toString();
     }
 
-    private void serveSbsLines() {
-      while (!server.isClosed()) {
-        try (Socket node = server.accept();
-            OutputStream out = node.getOutputStream()) {
-          do {
-            out.write(sbsLines.getBytes(StandardCharsets.US_ASCII));
-          } while (!closedLatch.await(100, TimeUnit.MILLISECONDS));
-        } catch (IOException | InterruptedException e) {
-          // The node has stopped and closed the connection. It connects again if it is restarted.
-        }
-      }
-    }
-
-    TrafficConfig trafficConfig() {
-      String address = "127.0.0.1:" + server.getLocalPort();
-      return new TrafficConfig(
-          List.of(new FeedConfig("tower", FeedKind.SBS, address, null, 1, true)),
-          null,
-          TrafficConfig.DEFAULT_JITTER_FT,
-          TrafficConfig.DEFAULT_LOOK_AHEAD_S,
-          ConformanceConfig.DEFAULT);
-    }
-
     @Override
-    public void close() throws IOException {
-      server.close();
-      closedLatch.countDown();
+    public void start(Session session) {
+      session.onOpened();
+      threads
+          .newLoop(
+              "receiver",
+              () -> {
+                if (!session.isStopped()) {
+                  session.onBytesReceived(sbsLines.getBytes(StandardCharsets.US_ASCII));
+                }
+                return Duration.ofMillis(100);
+              })
+          .start();
     }
   }
 
@@ -141,9 +129,8 @@ class ProximityTest {
 
   @Test
   void proximityWarningCanBeAcknowledgedAndStaysDisabledAfterRestart() throws IOException {
-    try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = TwoNodes.inRealTime(folder)) {
-      line.northTrafficConfig = receiver.trafficConfig();
+    try (TwoNodes line = new TwoNodes(folder)) {
+      FakeSbsReceiver receiver = new FakeSbsReceiver(line);
       line.start().agreeOnTerms();
       assertSucceeded(line.north().submit(line.circleNotice("47 N 8 E", "10 NM", 30_000, 0)));
       assertSucceeded(line.south().submit(line.circleNotice("49 N 8 E", "10 NM", 30_000, 0)));
@@ -192,9 +179,8 @@ class ProximityTest {
 
   @Test
   void ownAircraftInAKeepOutRaisesWarningUntilTheCheckIsStopped() throws IOException {
-    try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = TwoNodes.inRealTime(folder)) {
-      line.northTrafficConfig = receiver.trafficConfig();
+    try (TwoNodes line = new TwoNodes(folder)) {
+      FakeSbsReceiver receiver = new FakeSbsReceiver(line);
       line.start().agreeOnTerms();
       String entity = ScriptedFlights.activate(line, line.north(), "TEST01", "47 N 8 E", 30_000);
       receiver.setReportedAircraft("4B0001 TEST01 31000 47.0", "4B0002 SWR2 20000 47.2");
@@ -220,9 +206,8 @@ class ProximityTest {
 
   @Test
   void ownAircraftInUndisclosedAirspaceOfUnreachablePartyRaisesWarning() throws IOException {
-    try (FakeSbsReceiver receiver = new FakeSbsReceiver();
-        TwoNodes line = TwoNodes.inRealTime(folder)) {
-      line.northTrafficConfig = receiver.trafficConfig();
+    try (TwoNodes line = new TwoNodes(folder)) {
+      FakeSbsReceiver receiver = new FakeSbsReceiver(line);
       line.start().agreeOnTerms();
       line.unreachableTargets.put(SOUTH + " DETAILS", true);
       assertSucceeded(line.south().submit(line.circleNotice("47 N 8 E", "5 NM", 30_000, 0)));

@@ -30,7 +30,7 @@ public final class HttpAdapter {
   public static void handle(Exchange exchange, Supplier<Optional<WebResponse>> handler)
       throws IOException {
     try (RequestMemory _ = RequestMemory.open(RequestMemory.Budget.PROCESS)) {
-      Optional<WebResponse> result = runHandler(exchange, handler);
+      Optional<WebResponse> result = runHandler(exchange.method(), handler);
       if (result.isPresent()) {
         addCommonHeaders(exchange);
         exchange.setHeader("Content-Type", result.get().mediaType());
@@ -46,11 +46,19 @@ public final class HttpAdapter {
   public static void handlePeerRequest(Exchange exchange, Supplier<WebResponse> handler)
       throws IOException {
     try (RequestMemory _ = RequestMemory.open(RequestMemory.Budget.PROCESS)) {
-      WebResponse response = runHandler(exchange, () -> Optional.of(handler.get())).orElseThrow();
+      WebResponse response =
+          runHandler(exchange.method(), () -> Optional.of(handler.get())).orElseThrow();
       if (response.content().length() > 0) {
         exchange.setHeader("Content-Type", response.mediaType());
       }
       send(exchange, response);
+    }
+  }
+
+  /** Returns the result of {@code handler}, or a problem if it fails, without sending it. */
+  public static WebResponse respond(String method, Supplier<WebResponse> handler) {
+    try (RequestMemory _ = RequestMemory.open(RequestMemory.Budget.PROCESS)) {
+      return runHandler(method, () -> Optional.of(handler.get())).orElseThrow();
     }
   }
 
@@ -60,10 +68,10 @@ public final class HttpAdapter {
   }
 
   private static Optional<WebResponse> runHandler(
-      Exchange exchange, Supplier<Optional<WebResponse>> handler) {
+      String method, Supplier<Optional<WebResponse>> handler) {
     try {
       Optional<WebResponse> result = handler.get();
-      result.ifPresent(each -> reserveMemoryForSending(exchange, each.content()));
+      result.ifPresent(each -> reserveMemoryForSending(method, each.content()));
       return result;
     } catch (Problem.ProblemException e) {
       return Optional.of(WebResponse.problem(e.problem()));
@@ -74,7 +82,7 @@ public final class HttpAdapter {
     } catch (RefusedException e) {
       return Optional.of(WebResponse.problem(Problem.fromRefusal(e)));
     } catch (RuntimeException e) {
-      LOG.error("could not answer {} {}", exchange.method(), e.toString(), e);
+      LOG.error("could not answer {} {}", method, e.toString(), e);
       return Optional.of(
           WebResponse.problem(
               Problem.of(
@@ -88,11 +96,11 @@ public final class HttpAdapter {
    * Reserves the memory that a response occupies while a slow client reads it. Only a GET is
    * refused for lack of memory, because any other request has already taken effect.
    */
-  private static void reserveMemoryForSending(Exchange exchange, Content content) {
+  private static void reserveMemoryForSending(String method, Content content) {
     if (content.heapBytes() <= SMALL_RESPONSE_BYTES_MAX) {
       return;
     }
-    if (exchange.method().equals("GET")) {
+    if (method.equals("GET")) {
       RequestMemory.current().resize(content.heapBytes());
     } else {
       boolean _ = RequestMemory.current().tryResize(content.heapBytes());

@@ -25,7 +25,7 @@ public final class UrlDecoder {
    * Splits and decodes a raw path. It refuses any path that another parser could interpret
    * differently.
    */
-  static List<String> decodePath(String rawPath) {
+  public static List<String> decodePath(String rawPath) {
     if (!rawPath.startsWith("/")) {
       throw malformedUrlException("The path must begin with a slash.");
     }
