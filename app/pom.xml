@@ -21,6 +21,8 @@
     <dependency><groupId>hotline</groupId><artifactId>hotline-cli</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-demo</artifactId></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-interop</artifactId></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-transport</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>hotline</groupId><artifactId>hotline-replica</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>hotline</groupId><artifactId>hotline-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -5,6 +5,7 @@ import static hotline.cli.Cli.runSuccessfully;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that GnuPG opens encrypted backups, and that what GnuPG encrypts can be restored. */
 @LongTest
 @Timeout(300)
+@RealTime
 class GnuPgBackupTest {
   @TempDir private Path temp;
   private Path data;

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the recipe in docs/operations/sso.md with a real Keycloak and a real browser. */
 @LongTest
+@RealTime
 class KeycloakTest {
   @TempDir private Path temp;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Chance;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.history.ClientOperation;
 import hotline.testkit.history.History;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * history is saved in {@code target/history-SEED.jsonl}.
  */
 @LongTest
+@RealTime
 class LinearizableTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final long FAULT_PHASE_DURATION_S = Long.getLong("hotline.faults.seconds", 30);

@@ -7,6 +7,7 @@ import hotline.api.request.StatusRequest;
 import hotline.api.view.PartyState;
 import hotline.testkit.Chance;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * three-month periods for at least that long.
  */
 @LongTest
+@RealTime
 class SoakTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final Duration MIN_DURATION =

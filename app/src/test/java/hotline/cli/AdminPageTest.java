@@ -19,6 +19,7 @@ import hotline.node.store.LastBackup;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.text.Languages;
 import java.io.IOException;
 import java.net.CookieManager;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the administration pages on real nodes. */
 @LongTest
 @Timeout(180)
+@RealTime
 class AdminPageTest {
   private static final String PASSWORD = "violet-kettle-mountain";
   private static final String PASSWORD_FIELDS = "&password=" + PASSWORD + "&again=" + PASSWORD;

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ class BackupTest {
 
   @Test
   @LongTest
+  @RealTime
   void killedFollowerAndHostAreRestoredFromTheirBackups() throws Exception {
     try (TwoPartyLine line = new TwoPartyLine(temp);
         NodeSubprocess north =

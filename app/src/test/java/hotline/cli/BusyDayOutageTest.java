@@ -25,6 +25,7 @@ import hotline.node.keys.SecretFiles;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -58,6 +59,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and its list holds other work. The tests share one line, so the work accumulates.
  */
 @GateTest
+@RealTime
 class BusyDayOutageTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final String BANNER = "alarm-title";

@@ -11,6 +11,7 @@ import hotline.api.view.Views;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a change of host loses no suspension, and cannot lower the version of the rules. */
 @GateTest
 @Timeout(400)
+@RealTime
 class ChangeOfHostTrustTest {
   private ThreePartyLine line;
 

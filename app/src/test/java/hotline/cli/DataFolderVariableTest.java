@@ -3,6 +3,7 @@ package hotline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the commands that run a server take their data folder from the environment. */
 @LongTest
+@RealTime
 class DataFolderVariableTest {
   @TempDir private Path folder;
 

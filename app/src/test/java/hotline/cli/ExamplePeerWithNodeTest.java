@@ -15,6 +15,7 @@ import hotline.record.merkle.Merkle;
 import hotline.testkit.Await;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the example peer against a real node, which the conformance test only imitates. */
 @LongTest
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@RealTime
 class ExamplePeerWithNodeTest {
   @TempDir private Path temp;
 

@@ -7,6 +7,7 @@ import static hotline.cli.TwoPartyLine.submit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a signed exchange can be attached to an incident, and verified by a third party. */
 @LongTest
+@RealTime
 class ExchangeCommandsTest {
   @Test
   void attachedExchangeVerifiesOfflineUnlessItIsAltered(@TempDir Path folder) throws IOException {

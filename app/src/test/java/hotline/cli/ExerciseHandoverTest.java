@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.LineApi;
 import hotline.api.request.WatchRequest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that in exercise mode, only the open items of the exercise's own handover must be read.
  */
 @LongTest
+@RealTime
 class ExerciseHandoverTest {
   @TempDir private Path temp;
 

@@ -9,6 +9,7 @@ import hotline.api.page.Pages;
 import hotline.console.Console;
 import hotline.testkit.Await;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Takes two real nodes through the page of first steps, as a browser without scripts would. */
 @LongTest
+@RealTime
 class FirstStepsTest {
   @TempDir private Path folder;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.TermsViews;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the commands found a line under the newest rules. */
 @GateTest
 @Timeout(400)
+@RealTime
 class FoundingRulesTest {
   @Test
   void firstTermsCanUseTheNewestRulesAndAChangeOfHostRetainsThemWithSharedPositions(

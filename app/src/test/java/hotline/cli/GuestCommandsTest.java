@@ -12,6 +12,7 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.peer.PeerEndpoints.Log;
 import hotline.node.witness.WitnessNode;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Admits an observer and a witness to a running line with the commands that operators would use.
  */
 @LongTest
+@RealTime
 class GuestCommandsTest {
   @TempDir private Path temp;
 

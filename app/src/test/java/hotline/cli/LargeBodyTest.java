@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests oversized uploads to a node whose heap of 128 MiB leaves room for a file of only about 32
  * MiB.
  */
+@RealTime
 class LargeBodyTest {
   private static final int BYTES_PER_MIB = 1 << 20;
 

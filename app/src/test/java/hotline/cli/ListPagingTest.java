@@ -21,6 +21,7 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +42,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests the paging of items that sound only on the officer's list, on real nodes with pages. */
 @LongTest
+@RealTime
 class ListPagingTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(50));

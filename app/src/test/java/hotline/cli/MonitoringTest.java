@@ -11,6 +11,7 @@ import hotline.cli.health.CheckRunner;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(180)
 @GateTest
+@RealTime
 class MonitoringTest {
   private static final Pattern METRIC_NAME_PATTERN =
       Pattern.compile("\\b(hotline|process)_[a-z_]+");

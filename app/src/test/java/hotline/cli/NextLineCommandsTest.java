@@ -8,6 +8,7 @@ import static hotline.cli.TwoPartyLine.runForJson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import tools.jackson.databind.node.ArrayNode;
  * and all keys except the root keys are replaced.
  */
 @LongTest
+@RealTime
 class NextLineCommandsTest {
   @TempDir private Path temp;
 

@@ -8,6 +8,7 @@ import hotline.node.config.NodeConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.site.ListenAddress;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(900)
 @LongTest
+@RealTime
 class OverloadedNodesTest {
   private static final boolean IS_LONG_SUITE = Suite.isLong();
 

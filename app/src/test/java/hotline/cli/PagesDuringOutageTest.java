@@ -17,6 +17,7 @@ import hotline.node.account.ScopedTokens;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.URI;
@@ -50,6 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * tests share one line, and each acknowledges the messages that it sends to South.
  */
 @GateTest
+@RealTime
 class PagesDuringOutageTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(12);
   private static final String FAILED_CARD = "Part of this list cannot be shown";

@@ -14,6 +14,7 @@ import hotline.node.peer.HttpPeerTransport;
 import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.net.URI;
@@ -44,6 +45,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(180)
 @GateTest
+@RealTime
 class ReleasedFoldersTest {
   @TempDir private Path temp;
   private Clock releaseClock = Clock.systemUTC();

@@ -11,6 +11,7 @@ import hotline.cli.command.ExitCode;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import tools.jackson.databind.JsonNode;
 /** Tests that a running node reloads its settings and certificates. */
 @Timeout(300)
 @GateTest
+@RealTime
 class ReloadTest {
   private static final Pattern RELOAD_RESULT_PATTERN =
       Pattern.compile("reload was refused|were read again");

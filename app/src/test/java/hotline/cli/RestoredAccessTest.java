@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.query.LineApi;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.net.CookieManager;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a restore does not revive the credentials that were revoked after the backup. */
 @Timeout(300)
 @GateTest
+@RealTime
 class RestoredAccessTest {
   private static final String PASSWORD = "violet-kettle-mountain";
   private static final String LABEL = "VIPER21";

@@ -18,6 +18,7 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.wiring.Node;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +39,7 @@ import tools.jackson.databind.JsonNode;
 /** Follows the steps of docs/operations/start.md, over TLS on this machine. */
 @Timeout(300)
 @GateTest
+@RealTime
 class SetupTest {
   @TempDir private Path temp;
   private final int hostPort = FreePort.next();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Tests editing the first and the next terms as a sheet file. */
 @LongTest
+@RealTime
 class SheetCommandsTest {
   @TempDir private Path temp;
 

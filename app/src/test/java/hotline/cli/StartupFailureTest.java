@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -30,6 +31,7 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(180) // A node that started despite the fault would never exit.
 @GateTest
+@RealTime
 class StartupFailureTest {
   private static final byte[] LOOPBACK_ADDRESS_BYTES = {127, 0, 0, 1};
 

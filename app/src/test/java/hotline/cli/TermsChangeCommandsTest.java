@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the commands that change the terms, and those for the third parties that terms name. */
 @LongTest
+@RealTime
 class TermsChangeCommandsTest {
   @TempDir private static Path temp;
   private static TwoPartyLine line;

@@ -15,7 +15,6 @@ import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -64,13 +63,14 @@ class TrackEvidenceTest {
   private static TwoPartyLine line;
   private static Console north;
   private static Console south;
+  private static String hour;
 
-  private final String hour = Instant.now().minus(2, ChronoUnit.HOURS).toString().substring(0, 13);
   private String incident;
 
   @BeforeAll
   static void startLine() throws IOException {
     line = new TwoPartyLine(temp);
+    hour = line.now().minus(2, ChronoUnit.HOURS).toString().substring(0, 13);
     north = new Console(line.startNode(line.northData).api());
     south = new Console(line.startNode(line.southData).api());
     line.agreeOnFirstTerms();

@@ -8,6 +8,7 @@ import hotline.node.config.TrialMark;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +32,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Runs {@code hotline trial} in a process of its own, and uses it as an evaluator would. */
 @GateTest
+@RealTime
 class TrialCommandTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(90)).pollingEvery(Duration.ofMillis(250));

@@ -10,6 +10,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.console.Console;
 import hotline.console.page.Navigation;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Reads every page of a node whose other party receives urgent messages only. */
 @LongTest
+@RealTime
 class UrgentProfilePagesTest {
   @TempDir private Path folder;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.NodeSubprocess;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping the demo early, with SIGTERM and with SIGKILL. */
 @LongTest
+@RealTime
 class DemoShutdownTest {
   private static final int EXIT_TIMEOUT_S = 30;
 

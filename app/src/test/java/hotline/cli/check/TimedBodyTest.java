@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.Chance;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@RealTime
 class TimedBodyTest {
   private static final URI SOURCE_URI = URI.create("http://127.0.0.1/record/checkpoint");
   private static final Duration SHORT_TIMEOUT = Duration.ofMillis(100);

@@ -3,6 +3,7 @@ package hotline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.Await;
+import hotline.testkit.RealTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
+@RealTime
 class ProgressTickerTest {
   @Test
   void printsUntilItIsClosedAndDropsALineThatIsStillBeingFetched() throws InterruptedException {

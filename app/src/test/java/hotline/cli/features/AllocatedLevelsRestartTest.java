@@ -3,6 +3,7 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -16,6 +17,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Allocates levels on two real nodes, and flies an aircraft in those of the other party. */
 @Timeout(300)
+@RealTime
 class AllocatedLevelsRestartTest {
   private static final String ITEM = "OWN_AIRCRAFT_IN_OTHER_LEVELS";
   private static final String SETTINGS =

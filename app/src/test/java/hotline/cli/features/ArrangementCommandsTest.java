@@ -3,6 +3,7 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import tools.jackson.databind.JsonNode;
 
 /** Arranges a conflict on two real nodes with the commands, and checks the buttons beside them. */
 @LongTest
+@RealTime
 class ArrangementCommandsTest {
   @TempDir Path line;
 

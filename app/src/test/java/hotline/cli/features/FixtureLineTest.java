@@ -1,6 +1,7 @@
 package hotline.cli.features;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @LongTest
 @Timeout(600)
+@RealTime
 class FixtureLineTest {
   @ParameterizedTest
   @EnumSource

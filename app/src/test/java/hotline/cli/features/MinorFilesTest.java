@@ -3,6 +3,7 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.Released;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that a node starts and opens its record although all of its minor files are damaged. */
 @LongTest
 @Timeout(300)
+@RealTime
 class MinorFilesTest {
   private static final List<String> MINOR_FILES =
       List.of(

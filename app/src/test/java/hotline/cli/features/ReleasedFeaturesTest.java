@@ -3,6 +3,7 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.Released;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @GateTest
 @Timeout(600)
+@RealTime
 class ReleasedFeaturesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_3_0")

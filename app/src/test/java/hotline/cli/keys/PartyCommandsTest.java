@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.TwoPartyLine;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import tools.jackson.databind.JsonNode;
  * another leaves it.
  */
 @LongTest
+@RealTime
 class PartyCommandsTest {
   @TempDir private Path temp;
 

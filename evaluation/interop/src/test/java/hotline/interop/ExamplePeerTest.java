@@ -7,6 +7,7 @@ import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
 import hotline.testkit.ProjectRoot;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Runs the conformance test against the example peer, which needs cbor2 and cryptography. */
+@RealTime
 class ExamplePeerTest {
   static final String PYTHON = System.getenv().getOrDefault("PYTHON", "/usr/bin/python3");
 

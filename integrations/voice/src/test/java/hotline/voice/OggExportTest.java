@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.record.statement.StatementId;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -49,6 +50,7 @@ class OggExportTest {
    */
   @Test
   @LongTest
+  @RealTime
   void opusToolsAcceptTheExportAndFindEachSpeakerOnAChannel() throws Exception {
     TestLine line = new TestLine(folder);
     StatementId id = line.connect();

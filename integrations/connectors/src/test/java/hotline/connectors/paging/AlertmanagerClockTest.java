@@ -6,6 +6,7 @@ import hotline.connectors.spi.SettingsTable;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.text.Languages;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resolves an alert in Debian's Alertmanager, from a node whose clock differs from its own. */
 @LongTest
+@RealTime
 class AlertmanagerClockTest {
   private static final Await AWAIT =
       Await.atMost(Duration.ofSeconds(60)).pollingEvery(Duration.ofMillis(100));

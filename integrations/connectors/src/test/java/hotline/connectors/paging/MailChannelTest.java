@@ -9,6 +9,7 @@ import hotline.api.view.LineMode;
 import hotline.connectors.paging.DeliveryFailure.Reason;
 import hotline.connectors.spi.SettingsTable;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how the mail channel treats the replies of a scripted SMTP server. */
+@RealTime
 class MailChannelTest {
   private static final PagerMessage PAGE =
       PagerMessage.of(

@@ -9,6 +9,7 @@ import hotline.connectors.spi.TrackRelay;
 import hotline.testkit.FakeTakServer;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.SelfSignedCertificate;
 import hotline.text.Sentence;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a connection to a server that has the wrong certificate, or does not answer. */
 @GateTest
+@RealTime
 class TakConnectionTest {
   @TempDir private Path folder;
 

@@ -10,6 +10,7 @@ import hotline.oidc.SsoException.Reason;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.MockIdentityProvider;
+import hotline.testkit.RealTime;
 import hotline.testkit.SelfSignedCertificate;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -119,6 +120,7 @@ class SsoOutageTest {
   }
 
   @Test
+  @RealTime
   void answerThatNeverEndsTimesOutAndRecoveryClearsTheWarning() throws Exception {
     provider.faults.put(METADATA_PATH, provider::stall);
     node.restartWithTimeout(Duration.ofMillis(300));

@@ -7,6 +7,7 @@ import hotline.api.alarm.CheckName;
 import hotline.api.query.HealthApi.HealthCheck;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * be current.
  */
 @LongTest
+@RealTime
 class IdleLineHealthTest {
   /**
    * The number of times that the record's health check must be refreshed. The few checkpoint

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.request.MessageRequest;
 import hotline.api.view.MessageKind;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * has expired.
  */
 @GateTest
+@RealTime
 class LongLivedConnectionTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -22,6 +22,7 @@ import hotline.node.keys.RootStatement;
 import hotline.record.statement.Mode;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.link.SimulatedLink;
 import hotline.testkit.link.TcpRelay;
 import hotline.testkit.link.TcpRelay.NewConnectionPolicy;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests two real nodes with mutual TLS, of which only one can open connections. North is the host.
  */
 @GateTest
+@RealTime
 class OneWayLineTest {
   private static final List<String> PARTIES = List.of(NORTH, SOUTH);
 

@@ -8,6 +8,7 @@ import hotline.node.peer.PeerEndpoints.Call;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @GateTest
+@RealTime
 class PeerPortBadInputTest {
   private static final Chance CHANCE = Chance.of(1);
 

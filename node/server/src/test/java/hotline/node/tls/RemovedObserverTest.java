@@ -12,6 +12,7 @@ import hotline.line.party.Observer;
 import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what an observer can read after its removal, while the parties still have its file. */
 @GateTest
+@RealTime
 class RemovedObserverTest {
   private static final String OBSERVER = "watcher";
 

@@ -15,6 +15,7 @@ import hotline.api.view.MessageKind;
 import hotline.node.keys.LineFolder;
 import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * authority at run time.
  */
 @GateTest
+@RealTime
 class SecuredLineTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -15,6 +15,7 @@ import hotline.line.terms.PartyClauses;
 import hotline.line.terms.Terms;
 import hotline.node.witness.WitnessNode;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a witness that the terms name, which runs as its own node and is reached over mutual TLS.
  */
 @GateTest
+@RealTime
 class SecuredWitnessTest {
   private static final String WITNESS_NAME = "seal";
 

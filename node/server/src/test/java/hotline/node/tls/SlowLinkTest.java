@@ -10,6 +10,7 @@ import hotline.api.view.MessageKind;
 import hotline.api.view.Views;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.link.SimulatedLink;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * bytes; the benchmark {@code hotline.bench.Links} measures the times.
  */
 @LongTest
+@RealTime
 class SlowLinkTest {
   private static final List<String> PARTIES = List.of(NORTH, SOUTH);
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(90);

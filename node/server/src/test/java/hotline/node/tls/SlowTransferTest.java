@@ -16,6 +16,7 @@ import hotline.api.view.casefile.SealedSort;
 import hotline.node.scenario.Waiting;
 import hotline.record.merkle.Merkle;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.link.SimulatedLink;
 import hotline.testkit.link.TcpRelay;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /** Hands over a file between two real nodes with mutual TLS, on a slow and on a one-way link. */
 @LongTest
+@RealTime
 class SlowTransferTest {
   private static final Logger LOG = LoggerFactory.getLogger(SlowTransferTest.class);
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests which TLS connections the two ports of a node admit, and which they keep when full. */
 @Timeout(120)
 @GateTest
+@RealTime
 class TlsPortsTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final String TLS_1_3 = "TLSv1.3";

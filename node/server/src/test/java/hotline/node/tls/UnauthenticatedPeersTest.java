@@ -11,6 +11,7 @@ import hotline.api.view.MessageKind;
 import hotline.node.tls.Certificates.Authority;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(120)
 @GateTest
+@RealTime
 class UnauthenticatedPeersTest {
   private static final MessageRequest.Send STOP_REQUEST =
       MessageRequest.Send.toAll(MessageKind.STOP, null, null);

@@ -18,6 +18,7 @@ import hotline.record.cbor.CborArray;
 import hotline.record.cbor.CborMap;
 import hotline.record.cbor.CborValue;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a witness that the terms name cannot read entries, by either route. */
 @GateTest
+@RealTime
 class WitnessAccessTest {
   private static final String WITNESS = "seal";
   private static final String TEXT = "For the parties only";

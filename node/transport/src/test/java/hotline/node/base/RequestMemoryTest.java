@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
 import hotline.testkit.Await;
+import hotline.testkit.RealTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
+@RealTime
 class RequestMemoryTest {
   private static final long MIB = 1 << 20;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@RealTime
 class SettledClockTest implements Threads {
   @TempDir private Path folder;
   private Instant trueTime = Instant.parse("2027-01-04T12:00:00Z");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests the HTTP transport's timeouts, size limit and failover between a party's machines. */
 @Timeout(60)
+@RealTime
 class HttpPeerTransportTest {
   /**
    * The single byte that forms the request body. It does not occur in the headers, so it marks the

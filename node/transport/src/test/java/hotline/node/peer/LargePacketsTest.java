@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -62,6 +63,7 @@ class LargePacketsTest {
 
   @Test
   @LongTest
+  @RealTime
   void probeTellsLostLargePacketsFromASilentParty() throws IOException {
     assertThat(probeServerThatAnswersUpTo(4_000)).isEqualTo(PathMonitor.Probe.PASSED);
     assertThat(probeServerThatAnswersUpTo(1_460)).isEqualTo(PathMonitor.Probe.LOST);

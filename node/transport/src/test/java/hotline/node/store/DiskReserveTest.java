@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.view.Views;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.testkit.RealTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@RealTime
 class DiskReserveTest {
   @TempDir Path dataFolder;
 

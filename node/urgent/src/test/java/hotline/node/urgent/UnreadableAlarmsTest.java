@@ -10,6 +10,7 @@ import hotline.node.peer.PeerProblems;
 import hotline.record.cbor.CborMap;
 import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests the alarm for a correctly signed STOP or DISTRESS that is unreadable or in another mode.
  */
+@RealTime
 class UnreadableAlarmsTest {
   private static final String CODE = "unreadable-stop-south";
 

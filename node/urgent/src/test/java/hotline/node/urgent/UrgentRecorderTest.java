@@ -19,6 +19,7 @@ import hotline.record.statement.Mode;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.record.statement.Statements;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that a node keeps resubmitting a STOP that the host has refused to record. It may give up
  * only if it can confirm independently that the key that signed the STOP is no longer valid.
  */
+@RealTime
 class UrgentRecorderTest {
   private static final LineId LINE_ID = LineId.of(new byte[LineId.BYTES]);
 

@@ -7,6 +7,7 @@ import hotline.node.account.Account;
 import hotline.node.account.Accounts;
 import hotline.node.account.PasswordHash;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the limits on the server resources that one caller can use, whether signed in or not. */
+@RealTime
 class WebResourceLimitsTest {
   private static final PasswordHash PASSWORD_HASH =
       PasswordHash.of("correct horse battery", new SecureRandom());

@@ -11,6 +11,7 @@ import hotline.node.config.TrafficConfig;
 import hotline.safetynet.flight.DeclaredPlans;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with real threads that the backstop works while the main watch hangs or fails. */
 @GateTest
+@RealTime
 class BackstopIsolationTest {
   /** Writes a recording in which our aircraft meets another head-on once a minute. */
   private static Path writeCollisions(Path folder) throws IOException {

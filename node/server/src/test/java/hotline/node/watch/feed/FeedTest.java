@@ -6,6 +6,7 @@ import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.node.config.FeedConfig;
 import hotline.node.scenario.Waiting;
+import hotline.testkit.RealTime;
 import hotline.traffic.report.Place;
 import hotline.traffic.report.TargetReport;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * Tests the warnings that a surveillance feed raises when it receives no reports, or reports
  * without heights or positions.
  */
+@RealTime
 class FeedTest {
   private static final long MINUTE_US = 60_000_000;
   private static final Place AIRCRAFT_POSITION = new Place(47_000_000_000L, 8_000_000_000L);

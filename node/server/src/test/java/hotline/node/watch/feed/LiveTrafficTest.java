@@ -10,6 +10,7 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Situation;
 import java.io.IOException;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * using real threads.
  */
 @GateTest
+@RealTime
 class LiveTrafficTest {
   @TempDir private Path folder;
 

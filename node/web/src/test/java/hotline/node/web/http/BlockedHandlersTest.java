@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.view.Content;
 import hotline.node.web.LoopbackServer;
 import hotline.testkit.Await;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a full port whose handlers wait, either for their clients or for the node. */
+@RealTime
 class BlockedHandlersTest {
   private static final int CONNECTIONS_MAX = 256;
   private static final Await WAIT = Await.atMost(Duration.ofSeconds(60));

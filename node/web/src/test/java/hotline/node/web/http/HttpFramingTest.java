@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.node.tls.ConnectionLimiter;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests how a listener separates, limits and refuses requests, whatever their routes do. */
+@RealTime
 class HttpFramingTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final String HEAD = " HTTP/1.1\r\nHost: h\r\n";

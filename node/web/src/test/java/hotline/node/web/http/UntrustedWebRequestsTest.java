@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.node.web.WebFixture;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the server rejects malformed, oversized and unauthorised requests with the right
  * errors.
  */
+@RealTime
 class UntrustedWebRequestsTest {
   @TempDir Path folder;
   private WebFixture web;
