@@ -21,6 +21,7 @@ import hotline.node.succession.CarryOver.OpenFlight;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import hotline.text.TextDecoder;
+import hotline.text.json.JsonMappers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,7 +44,7 @@ import tools.jackson.databind.json.JsonMapper;
  * The commands that move this party's notices, with their exact volumes, from one line to another.
  */
 abstract class NoticeTransferCommands {
-  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final JsonMapper JSON = JsonMappers.shared();
   private static final String ACCEPTED_STATE_NAME = "ACCEPTED";
   private static final long FILE_BYTES_MAX = 64 << 20;
 

@@ -5,6 +5,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.cli.client.FileException;
 import hotline.cli.command.NodeOptions;
 import hotline.node.base.TextFiles;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -16,7 +17,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The options that describe a flight: one volume, a file of volumes, or a route. */
 final class VolumeOptions {
-  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final JsonMapper JSON = JsonMappers.shared();
 
   @Option(
       names = "--category",

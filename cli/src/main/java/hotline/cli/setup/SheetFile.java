@@ -2,12 +2,14 @@ package hotline.cli.setup;
 
 import hotline.api.query.TermsSheetApi;
 import hotline.api.request.TermsRequest;
+import hotline.text.json.ParserFactories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlFactory;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
@@ -16,7 +18,8 @@ import tools.jackson.dataformat.toml.TomlMapper;
  */
 public final class SheetFile {
   private static final String BASE_TERMS_KEY = "after";
-  private static final TomlMapper TOML = new TomlMapper();
+  private static final TomlMapper TOML =
+      new TomlMapper(ParserFactories.configure(TomlFactory.builder()).build());
 
   private SheetFile() {}
 

@@ -6,6 +6,7 @@ import hotline.formats.schedule.Schedule;
 import hotline.text.BadInput;
 import hotline.text.DisclosureWords;
 import hotline.text.Sentence;
+import hotline.text.json.JsonMappers;
 import java.math.BigDecimal;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
@@ -34,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class GeoJsonParser {
   private static final JsonMapper JSON_MAPPER =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(
               JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS,

@@ -1,5 +1,6 @@
 package hotline.traffic.readsb;
 
+import hotline.text.json.ParserFactories;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import tools.jackson.core.JsonParser;
@@ -15,7 +16,7 @@ import tools.jackson.core.json.JsonReadFeature;
  */
 final class TolerantJson {
   private static final JsonFactory FACTORY =
-      JsonFactory.builder()
+      ParserFactories.json()
           .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(16).build())
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
           .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)

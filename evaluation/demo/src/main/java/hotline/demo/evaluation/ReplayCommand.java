@@ -16,6 +16,7 @@ import hotline.node.watch.feed.RecordedFeed;
 import hotline.node.watch.feed.RecordingFile;
 import hotline.safetynet.flight.MemberNames;
 import hotline.text.BadInput;
+import hotline.text.json.JsonMappers;
 import hotline.traffic.csv.CsvColumns;
 import hotline.traffic.watch.Alert;
 import hotline.traffic.watch.Cause;
@@ -59,13 +60,17 @@ import tools.jackson.databind.json.JsonMapper;
     name = "replay",
     description = {
       "Runs the traffic checks over a recording.",
-      "A recorded feed (Beast, BaseStation, ASTERIX, the JSON of readsb or ADSBExchange, or OpenSky's table) is played as a node would receive it. The result is what would have sounded, the doubts, and what could not be checked.",
-      "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored instead. The result is its losses of separation, the alerts and their accuracy. With --ours or --format csv, it is played as a feed."
+      "A recorded feed (Beast, BaseStation, ASTERIX, the JSON of readsb or ADSBExchange, or"
+          + " OpenSky's table) is played as a node would receive it. The result is what would have"
+          + " sounded, the doubts, and what could not be checked.",
+      "A table with the columns time_s, icao24, callsign, … (docs/reference/feeds.md) is scored"
+          + " instead. The result is its losses of separation, the alerts and their accuracy. With"
+          + " --ours or --format csv, it is played as a feed."
     },
     footer = "hotline replay receiver.beast.gz --ours FIN7TV,4601f6")
 public final class ReplayCommand implements Callable<Integer> {
   private static final JsonMapper JSON_MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+      JsonMappers.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   /**
    * The minimum percentage of comparable pairs. Below it, the timestamps of two aircraft coincide
@@ -92,14 +97,16 @@ public final class ReplayCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "FILE",
       description =
-          "The recording, which may be compressed (gzip, xz, bzip2 or zip), or a folder with copies of aircraft.json or readsb's traces.")
+          "The recording, which may be compressed (gzip, xz, bzip2 or zip), or a folder with copies"
+              + " of aircraft.json or readsb's traces.")
   private Path file = Path.of("");
 
   @Option(
       names = "--format",
       paramLabel = "FORMAT",
       description =
-          "The format of a feed, if it is not recognised: beast, sbs, cat062, cat021, aircraft-json or csv.")
+          "The format of a feed, if it is not recognised: beast, sbs, cat062, cat021, aircraft-json"
+              + " or csv.")
   private @Nullable FeedKind format;
 
   @Option(
@@ -126,7 +133,8 @@ public final class ReplayCommand implements Callable<Integer> {
       defaultValue = "5nm,1000ft",
       converter = WatchArguments.MinimaConverter.class,
       description =
-          "The horizontal and vertical separation minima (default: ${DEFAULT-VALUE} for a table, and 5nm,800ft for a feed, as in a node).")
+          "The horizontal and vertical separation minima (default: ${DEFAULT-VALUE} for a table,"
+              + " and 5nm,800ft for a feed, as in a node).")
   private Minima minima = new Minima(9_260_000, 1_000);
 
   @Option(
@@ -261,7 +269,8 @@ public final class ReplayCommand implements Callable<Integer> {
         throw new CommandLine.ParameterException(
             command,
             each.longestName()
-                + " applies only to tables that are scored, and this recording is played as a feed. Leave it out.");
+                + " applies only to tables that are scored, and this recording is played as a feed."
+                + " Leave it out.");
       }
     }
 
@@ -371,7 +380,8 @@ public final class ReplayCommand implements Callable<Integer> {
           RefusalCodes.MALFORMED,
           file
               + ": the aircraft are sampled at different times, so they cannot be compared."
-              + " Resample them to the same instants, or play the file as a feed with --format csv.");
+              + " Resample them to the same instants, or play the file as a feed with --format"
+              + " csv.");
     }
     return coverage;
   }

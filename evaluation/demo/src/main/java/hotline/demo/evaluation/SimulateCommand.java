@@ -6,6 +6,7 @@ import hotline.cli.print.Output.Tone;
 import hotline.cli.print.Table;
 import hotline.simulator.SimulationReport;
 import hotline.simulator.Simulator;
+import hotline.text.json.JsonMappers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -33,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
     })
 public final class SimulateCommand implements Callable<Integer> {
   private static final JsonMapper JSON_MAPPER =
-      JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
+      JsonMappers.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
 
   @Spec private CommandSpec spec;
 

@@ -1,5 +1,6 @@
 package hotline.node.own;
 
+import hotline.text.json.JsonMappers;
 import java.util.Optional;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -7,7 +8,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Converts the values of {@link FlightData} to and from the JSON in which they are exported. */
 final class ExportedValues {
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
           .build();
 

@@ -16,6 +16,7 @@ import hotline.flight.life.FlightLife;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.node.store.NodeDatabase;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +39,14 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class FlightLifeStore {
   static final String CREATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS flight_life (entity BLOB NOT NULL PRIMARY KEY, life TEXT NOT NULL) STRICT";
+      "CREATE TABLE IF NOT EXISTS flight_life (entity BLOB NOT NULL PRIMARY KEY, life TEXT NOT"
+          + " NULL) STRICT";
 
   @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
   private interface NamedByKind {}
 
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .addMixIn(Press.class, NamedByKind.class)
           .registerSubtypes(Press.class.getPermittedSubclasses())
           .registerSubtypes(FlightFact.OnGroundPress.class.getPermittedSubclasses())

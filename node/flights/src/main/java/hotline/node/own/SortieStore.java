@@ -8,6 +8,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.commitment.VolumeCodec;
 import hotline.node.store.NodeDatabase;
 import hotline.record.merkle.Merkle;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class SortieStore {
           + " PRIMARY KEY (entity, version)) STRICT";
 
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .changeDefaultVisibility(
               each -> each.withIsGetterVisibility(JsonAutoDetect.Visibility.NONE))
           .addModule(
@@ -69,7 +70,7 @@ final class SortieStore {
       members.remove("privateVolumes");
       members.set(
           "volumes",
-          JsonMapper.shared().valueToTree(VolumeRequests.toRequestVolumes(route.volumes())));
+          JsonMappers.shared().valueToTree(VolumeRequests.toRequestVolumes(route.volumes())));
     }
     return new Prepared(request, JSON.writeValueAsString(members), legs);
   }
@@ -115,7 +116,8 @@ final class SortieStore {
   Optional<Stored> find(NoticeRef notice) throws IOException {
     return database
         .readFirst(
-            "SELECT digest, legs FROM sortie WHERE entity = ? AND version <= ? ORDER BY version DESC LIMIT 1",
+            "SELECT digest, legs FROM sortie WHERE entity = ? AND version <= ? ORDER BY version"
+                + " DESC LIMIT 1",
             row -> new Stored(row.getString(1), row.getString(2)),
             notice.entity().bytes(),
             notice.version())

@@ -3,6 +3,7 @@ package hotline.node.config;
 import hotline.node.base.TextFiles;
 import hotline.node.store.DataFormat;
 import hotline.node.store.StoredFiles;
+import hotline.text.json.ParserFactories;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.toml.TomlFactory;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
@@ -34,7 +36,7 @@ public record NodeConfigFile(ObjectNode values) {
   public static final String FILE_NAME = StoredFiles.SETTINGS_FILE_NAME;
 
   private static final TomlMapper TOML_MAPPER =
-      TomlMapper.builder()
+      TomlMapper.builder(ParserFactories.configure(TomlFactory.builder()).build())
           .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .build();

@@ -1,6 +1,7 @@
 package hotline.node.keys;
 
 import hotline.node.store.StoredFiles;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class OwnerOnlyJsonFile<T extends Record> {
   private static final int FILE_BYTES_MAX = 1 << 20;
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

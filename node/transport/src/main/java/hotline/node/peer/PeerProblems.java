@@ -1,6 +1,7 @@
 package hotline.node.peer;
 
 import hotline.node.peer.PeerEndpoints.PeerReply;
+import hotline.text.json.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
@@ -13,17 +14,21 @@ import tools.jackson.databind.json.JsonMapper;
  * code}.
  */
 public final class PeerProblems {
-  private static final JsonMapper JSON = JsonMapper.shared();
+  private static final JsonMapper JSON = JsonMappers.shared();
   private static final String PROBLEM_MEDIA_TYPE = "application/problem+json";
   private static final int DETAIL_LENGTH_MAX = 300;
 
+  /** The size of the largest body that is parsed. A larger one counts as having no members. */
+  private static final int BODY_BYTES_MAX = 16_384;
+
   private PeerProblems() {}
 
-  /** Returns an error reply. */
+  /** Returns an error reply, with as much of the message as a receiver shows. */
   public static PeerReply problem(int status, String code, String detail) {
     byte[] body =
         JSON.writeValueAsBytes(
-            Map.of("type", "about:blank", "status", status, "code", code, "detail", detail));
+            Map.of(
+                "type", "about:blank", "status", status, "code", code, "detail", truncate(detail)));
     return new PeerReply(status, PROBLEM_MEDIA_TYPE, body);
   }
 
@@ -36,13 +41,18 @@ public final class PeerProblems {
   /** Returns an error reply's message, truncated and without control characters. */
   public static String detail(PeerReply reply) {
     String text = readStringField(reply, "detail").replaceAll("\\p{Cntrl}+", " ");
-    return text.isBlank()
-        ? "the other node answered " + reply.status()
-        : text.substring(0, Math.min(text.length(), DETAIL_LENGTH_MAX));
+    return text.isBlank() ? "the other node answered " + reply.status() : truncate(text);
+  }
+
+  private static String truncate(String text) {
+    int end = Math.min(text.length(), DETAIL_LENGTH_MAX);
+    boolean splitsPair = end < text.length() && Character.isLowSurrogate(text.charAt(end));
+    return text.substring(0, splitsPair ? end - 1 : end);
   }
 
   private static String readStringField(PeerReply reply, String name) {
-    if (!reply.mediaType().toLowerCase(Locale.ROOT).startsWith(PROBLEM_MEDIA_TYPE)) {
+    if (reply.body().length > BODY_BYTES_MAX
+        || !reply.mediaType().toLowerCase(Locale.ROOT).startsWith(PROBLEM_MEDIA_TYPE)) {
       return "";
     }
     try {

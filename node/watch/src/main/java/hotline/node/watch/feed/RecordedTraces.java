@@ -1,5 +1,6 @@
 package hotline.node.watch.feed;
 
+import hotline.text.json.JsonMappers;
 import hotline.traffic.readsb.AircraftJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,7 +54,7 @@ final class RecordedTraces extends RecordedFeed {
 
   /** Accepts the invalid values that a receiver prints, so that each costs only itself. */
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
           .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
           .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
@@ -178,7 +179,8 @@ final class RecordedTraces extends RecordedFeed {
         malformedCount++;
       } else if (++pointCount > POINTS_MAX) {
         throw refusal(
-            "The traces have more than two million positions. Replay those of one region and one day.");
+            "The traces have more than two million positions. Replay those of one region and one"
+                + " day.");
       } else {
         pointsByAddress.computeIfAbsent(address, _ -> new ArrayList<>()).add(point);
       }

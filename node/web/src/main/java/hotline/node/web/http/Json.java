@@ -3,11 +3,13 @@ package hotline.node.web.http;
 import hotline.api.RefusalCodes;
 import hotline.api.request.RequestEnumParser;
 import hotline.api.view.traffic.SharedPositionAccess;
+import hotline.text.json.JsonMappers;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.charset.CharacterCodingException;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
-import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
@@ -36,19 +38,25 @@ import tools.jackson.databind.type.LogicalType;
  * surrogates, each with a one-sentence error.
  */
 public final class Json {
-  private static final int NESTING_DEPTH_MAX = 12;
+  private static final StreamReadConstraints LIMITS =
+      StreamReadConstraints.builder()
+          .maxNestingDepth(12)
+          .maxNumberLength(24)
+          .maxNameLength(64)
+          .maxStringLength(1 << 19)
+          .build();
+
+  /** Caches the components of records, because reflection builds them anew for each call. */
+  private static final ClassValue<List<RecordComponent>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<RecordComponent> computeValue(Class<?> type) {
+          return List.of(type.getRecordComponents());
+        }
+      };
 
   private static final JsonMapper MAPPER =
-      JsonMapper.builder(
-              JsonFactory.builder()
-                  .streamReadConstraints(
-                      StreamReadConstraints.builder()
-                          .maxNestingDepth(NESTING_DEPTH_MAX)
-                          .maxNumberLength(24)
-                          .maxNameLength(64)
-                          .maxStringLength(1 << 19)
-                          .build())
-                  .build())
+      JsonMappers.builder(LIMITS)
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -139,7 +147,7 @@ public final class Json {
         throw malformedJsonException("The body must be a JSON object.");
       }
       addExtraFields.accept(jsonObject);
-      for (RecordComponent each : type.getRecordComponents()) {
+      for (RecordComponent each : COMPONENTS.get(type)) {
         JsonNode field = jsonObject.path(each.getName());
         if (each.getType().isEnum() && field.isString()) {
           jsonObject.put(
@@ -159,8 +167,22 @@ public final class Json {
           "The body does not have the expected form"
               + (where.isEmpty() ? "" : ", at " + where.substring(1))
               + "; see openapi.json.");
+    } catch (StreamConstraintsException e) {
+      throw malformedJsonException(
+          "The body may be nested "
+              + LIMITS.getMaxNestingDepth()
+              + " levels deep. A name may have "
+              + LIMITS.getMaxNameLength()
+              + " characters, a number "
+              + LIMITS.getMaxNumberLength()
+              + ", and a string "
+              + LIMITS.getMaxStringLength()
+              + ". One of these limits is exceeded.");
     } catch (JacksonException e) {
-      throw malformedJsonException("The body is not JSON" + describeLocation(e) + ".");
+      throw malformedJsonException(
+          e.getCause() instanceof CharacterCodingException
+              ? "The body is not encoded in UTF-8."
+              : "The body is not JSON" + describeLocation(e) + ".");
     }
   }
 
@@ -176,8 +198,11 @@ public final class Json {
       json.forEach(each -> requireBooleans(list.getActualTypeArguments()[0], each, path + "[]"));
     } else if (type instanceof Class<?> record && record.isRecord() && json.isObject()) {
       String prefix = path.isEmpty() ? "" : path + ".";
-      for (RecordComponent each : record.getRecordComponents()) {
-        requireBooleans(each.getGenericType(), json.path(each.getName()), prefix + each.getName());
+      for (RecordComponent each : COMPONENTS.get(record)) {
+        JsonNode member = json.path(each.getName());
+        if (each.getType() == boolean.class || member.isContainer()) {
+          requireBooleans(each.getGenericType(), member, prefix + each.getName());
+        }
       }
     }
   }
@@ -197,7 +222,7 @@ public final class Json {
    * well-formed.
    */
   private static void validate(Record value, String path) {
-    for (RecordComponent component : value.getClass().getRecordComponents()) {
+    for (RecordComponent component : COMPONENTS.get(value.getClass())) {
       validate(
           component(value, component), component.getAnnotatedType(), path + component.getName());
     }

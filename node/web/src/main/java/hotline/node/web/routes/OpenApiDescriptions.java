@@ -1,5 +1,6 @@
 package hotline.node.web.routes;
 
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Properties;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -38,12 +38,12 @@ final class OpenApiDescriptions {
    */
   static byte[] addDescriptionsTo(byte[] json) {
     OpenApiDescriptions descriptions = new OpenApiDescriptions();
-    JsonNode document = JsonMapper.shared().readTree(json);
+    JsonNode document = JsonMappers.shared().readTree(json);
     for (JsonNode path : document.path("paths")) {
       path.forEach(descriptions::addOperationDescriptions);
     }
     document.at("/components/schemas").forEachEntry(descriptions::addSchemaDescriptions);
-    return JsonMapper.shared().writeValueAsBytes(document);
+    return JsonMappers.shared().writeValueAsBytes(document);
   }
 
   private void addOperationDescriptions(JsonNode operation) {

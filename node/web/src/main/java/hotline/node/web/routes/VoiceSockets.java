@@ -14,6 +14,7 @@ import hotline.node.web.http.Problem;
 import hotline.node.web.http.WebRequest;
 import hotline.node.web.http.WebSocketConnection;
 import hotline.text.Sentence;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -25,7 +26,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Serves {@code /voice/CALL}, the WebSocket on which a page speaks and listens during a call
@@ -150,7 +150,7 @@ public final class VoiceSockets {
   /** Handles a text message from the page. Any type other than {@code played} is ignored. */
   private static void reportPlayed(CallConnection call, byte[] message) {
     try {
-      JsonNode report = JsonMapper.shared().readTree(message);
+      JsonNode report = JsonMappers.shared().readTree(message);
       if (report.path("type").asString("").equals("played")) {
         call.reportPlayed(
             report.path("track").asInt(-1),
