@@ -8,8 +8,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
 import org.eclipse.jetty.http.HttpCompliance;
 import org.eclipse.jetty.http.HttpHeader;
@@ -43,6 +41,15 @@ public final class HttpListener {
 
   private static final Duration STOP_IDLE_TIMEOUT = Duration.ofMillis(50);
 
+  /** How long a stop then waits for the threads. They are interrupted after half of this time. */
+  private static final Duration THREAD_STOP_TIMEOUT = Duration.ofMillis(200);
+
+  /** How long a thread that a burst of connections has started may remain idle. */
+  private static final Duration THREAD_IDLE_TIMEOUT = Duration.ofSeconds(5);
+
+  /** How many threads may end within that time. Jetty's default is one. */
+  private static final int THREADS_ENDED_PER_TIMEOUT_MAX = 100;
+
   /** The lowest port on which most systems allow an unprivileged process to listen. */
   private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
@@ -56,10 +63,7 @@ public final class HttpListener {
     void handle(Exchange exchange) throws IOException;
   }
 
-  private final ExecutorService requestThreads =
-      Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("request").factory());
-
-  private final Server server = new Server(newThreadPool(requestThreads));
+  private final Server server = new Server(newThreadPool());
   private final LimitedConnector connector;
 
   /** The port that was bound, once the listener has started. */
@@ -92,6 +96,7 @@ public final class HttpListener {
    * @param tls the port's TLS, or {@code null} for plain HTTP
    * @param connections the connection limits of this port, which the caller closes with the server
    * @param requestTimeout the timeout for a request's headers, and for its body
+   * @param bodyBytesMax the announced length above which a request does not reach the handler
    * @throws IOException if the address cannot be bound
    */
   public static HttpListener of(
@@ -110,14 +115,16 @@ public final class HttpListener {
 
   /**
    * Returns a pool that never lets a STOP queue behind blocked requests. The number of connections
-   * bounds its work. Its platform threads accept and select, and run some of the pipelined
-   * requests.
+   * bounds its work. It uses platform threads, because a burst of virtual threads would start
+   * hundreds of carriers, and the JVM ends those only after all of them have been idle for 30 s.
    */
-  private static QueuedThreadPool newThreadPool(ExecutorService virtualThreads) {
+  private static QueuedThreadPool newThreadPool() {
     QueuedThreadPool pool = new QueuedThreadPool(Integer.MAX_VALUE, 4);
     pool.setName("http");
     pool.setReservedThreads(0);
-    pool.setVirtualThreadsExecutor(virtualThreads);
+    pool.setIdleTimeout((int) THREAD_IDLE_TIMEOUT.toMillis());
+    pool.setMaxEvictCount(THREADS_ENDED_PER_TIMEOUT_MAX);
+    pool.setStopTimeout(THREAD_STOP_TIMEOUT.toMillis());
     return pool;
   }
 
@@ -149,11 +156,11 @@ public final class HttpListener {
       Exchange exchange = new Exchange(request, response, completion);
       try {
         if (request.getHeaders().size() > HEADER_LINES_MAX) {
-          HttpAdapter.refuse(exchange, 431);
+          refuse(exchange, malformedHttp(431));
         } else if (request.getHttpURI().getPathQuery().length() > TARGET_LENGTH_MAX) {
-          HttpAdapter.refuse(exchange, 414);
+          refuse(exchange, malformedHttp(414));
         } else if (request.getLength() > bodyBytesMax) {
-          HttpAdapter.refuse(exchange, 413);
+          refuse(exchange, BodyReader.tooLargeException(bodyBytesMax).problem());
         } else {
           handler.handle(exchange);
         }
@@ -167,15 +174,40 @@ public final class HttpListener {
       }
       return true;
     }
+
+    private static void refuse(Exchange exchange, Problem problem) throws IOException {
+      HttpAdapter.handlePeerRequest(exchange, () -> WebResponse.problem(problem));
+    }
   }
 
   /** Formats Jetty's own errors as problem details, like all other errors. */
   private static boolean sendServerError(Request request, Response response, Callback completion) {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.MEDIA_TYPE);
     response.getHeaders().put(HttpHeader.CONNECTION, "close");
-    byte[] problem = Json.write(Problem.malformedHttp(response.getStatus()));
+    byte[] problem = Json.write(malformedHttp(response.getStatus()));
     response.write(true, ByteBuffer.wrap(problem), completion);
     return true;
+  }
+
+  /** Returns the problem for a request that is refused before its handler, and names the limit. */
+  private static Problem malformedHttp(int status) {
+    return switch (status) {
+      case 414 ->
+          Problem.of(
+              status,
+              Problem.MALFORMED_HTTP_CODE,
+              "The path and the query may have " + TARGET_LENGTH_MAX + " characters together.");
+      case 431 ->
+          Problem.of(
+              status,
+              Problem.MALFORMED_HTTP_CODE,
+              "A request may have "
+                  + HEADER_LINES_MAX
+                  + " headers, with "
+                  + HEADER_BYTES_MAX
+                  + " bytes together. Send fewer headers or cookies.");
+      default -> Problem.malformedHttp(status);
+    };
   }
 
   public void start() {
@@ -193,12 +225,19 @@ public final class HttpListener {
     return port;
   }
 
+  LimitedConnector connector() {
+    return connector;
+  }
+
   /** Returns whether the listening socket is open at this moment. */
   public boolean isListening() {
     return connector.isOpen();
   }
 
-  /** Returns whether the port is closed although this listener has not been told to stop. */
+  /**
+   * Returns whether the port is closed although this listener has not been told to stop, for
+   * example after a fatal failure of its selector.
+   */
   public boolean hasFailed() {
     // The flag is read last, because it is set before the port closes.
     return !isListening() && !isStopping;
@@ -214,8 +253,6 @@ public final class HttpListener {
       LOG.debug("requests were still running when the port was closed", e);
     } catch (Exception e) {
       LOG.warn("the port did not close cleanly", e);
-    } finally {
-      requestThreads.shutdownNow();
     }
   }
 

@@ -8,12 +8,14 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.io.ssl.SslConnection;
 import org.eclipse.jetty.io.ssl.SslHandshakeListener;
@@ -25,7 +27,10 @@ import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.IO;
+import org.eclipse.jetty.util.thread.Scheduler;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Accepts the connections of a port, and puts each under the {@link ConnectionLimiter} before
@@ -33,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * is full, so that silent connections would keep a STOP out.
  */
 final class LimitedConnector extends ServerConnector {
+  private static final Logger LOG = LoggerFactory.getLogger(LimitedConnector.class);
+
   private static final int ACCEPT_QUEUE_LENGTH = 1_024;
 
   private final ConnectionLimiter connections;
@@ -53,6 +60,27 @@ final class LimitedConnector extends ServerConnector {
     setAcceptQueueSize(ACCEPT_QUEUE_LENGTH);
     // The limiter enforces every deadline.
     setIdleTimeout(0);
+  }
+
+  /**
+   * Closes the port if its selector fails for good. Jetty would otherwise continue to accept
+   * connections that nothing reads, and the port would appear to be healthy.
+   */
+  @Override
+  protected SelectorManager newSelectorManager(Executor executor, Scheduler scheduler, int count) {
+    return new ServerConnectorManager(executor, scheduler, count) {
+      @Override
+      protected ManagedSelector newSelector(int id) {
+        return new ManagedSelector(this, id) {
+          @Override
+          protected void onSelectFailed(Throwable cause) {
+            LimitedConnector.LOG.error(
+                "port {} is closed, because its selector has failed", getLocalPort(), cause);
+            var _ = shutdown();
+          }
+        };
+      }
+    };
   }
 
   @Override
@@ -78,7 +106,7 @@ final class LimitedConnector extends ServerConnector {
     super.onEndPointOpened(endPoint);
     // Jetty does not notice that a channel has been closed, and would leave its handler waiting.
     // Closing the end point runs Jetty's callbacks, which must not delay the limiter's thread.
-    LimitedEndPoint.of(endPoint).limits().whenCut(() -> Thread.startVirtualThread(endPoint::close));
+    LimitedEndPoint.of(endPoint).limits().whenCut(() -> getExecutor().execute(endPoint::close));
   }
 
   /** Creates the HTTP layer of a connection. */

@@ -77,7 +77,6 @@ class HttpFramingTest {
         Arguments.of("129 headers", "GET /" + HEAD + "a: b\r\n".repeat(128) + "\r\n", 431),
         Arguments.of("large header", "GET /" + HEAD + "a: " + "b".repeat(16_384), 431),
         Arguments.of("long address", "GET /?" + "a".repeat(4_095) + HEAD + "\r\n", 414),
-        Arguments.of("large body", "POST /" + HEAD + "Content-Length: 1048577\r\n\r\n", 413),
         Arguments.of("HTTP/2", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n", 426));
   }
 
@@ -91,6 +90,27 @@ class HttpFramingTest {
         .startsWith("HTTP/1.1 " + status)
         .contains("application/problem+json", "\"code\":\"http-malformed\"", "Connection: close")
         .doesNotContainIgnoringCase("jetty");
+  }
+
+  static Stream<Arguments> requestsPastALimit() {
+    return Stream.of(
+        Arguments.of("GET /" + HEAD + "a: b\r\n".repeat(128) + "\r\n", 431, "128 headers"),
+        Arguments.of("GET /" + HEAD + "a: " + "b".repeat(16_384), 431, "16384 bytes"),
+        Arguments.of("GET /?" + "a".repeat(4_095) + HEAD + "\r\n", 414, "4096 characters"),
+        Arguments.of(
+            "POST /" + HEAD + "Content-Length: 1048577\r\n\r\n",
+            413,
+            "1048576 bytes; send less.\",\"code\":\"too-large\""));
+  }
+
+  @ParameterizedTest(name = "{2}")
+  @MethodSource("requestsPastALimit")
+  void refusalNamesTheLimit(String request, int status, String limit) throws IOException {
+    connect(LONG_TIMEOUT);
+    send(request);
+    assertThat(readThrough("}"))
+        .startsWith("HTTP/1.1 " + status)
+        .contains(limit, "Connection: close");
   }
 
   @Test

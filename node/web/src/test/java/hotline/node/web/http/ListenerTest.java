@@ -7,15 +7,22 @@ import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.RealTime;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.eclipse.jetty.io.ManagedSelector;
+import org.eclipse.jetty.util.IO;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -23,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @RealTime
 class ListenerTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+  private static final int BURST_CONNECTIONS = 80;
 
   /** Denies this process new file descriptors, until the script's input provides a line or ends. */
   private static final String WITHOUT_DESCRIPTORS =
@@ -33,6 +41,11 @@ class ListenerTest {
       """;
 
   private static HttpListener startListener(ConnectionLimiter connections) throws IOException {
+    return startListener(connections, _ -> WebResponse.text(200, "served"));
+  }
+
+  private static HttpListener startListener(
+      ConnectionLimiter connections, Function<Exchange, WebResponse> handler) throws IOException {
     HttpListener listener =
         HttpListener.of(
             new InetSocketAddress(LOOPBACK, 0),
@@ -41,8 +54,7 @@ class ListenerTest {
             connections,
             Duration.ofSeconds(30),
             1_024,
-            exchange ->
-                HttpAdapter.handlePeerRequest(exchange, () -> WebResponse.text(200, "served")));
+            exchange -> HttpAdapter.handlePeerRequest(exchange, () -> handler.apply(exchange)));
     listener.start();
     return listener;
   }
@@ -66,6 +78,9 @@ class ListenerTest {
         computing.await();
 
         assertThat(requestStatusLine(listener.port())).isEqualTo("HTTP/1.1 200");
+        assertThat(Thread.startVirtualThread(() -> {}).join(Duration.ofSeconds(30)))
+            .as("another virtual thread runs")
+            .isTrue();
       } finally {
         finished.set(true);
         listener.stop();
@@ -106,6 +121,65 @@ class ListenerTest {
       }
       assertThat(listener.isListening()).isFalse();
       assertThat(listener.hasFailed()).as("an orderly stop is not a failure").isFalse();
+    }
+  }
+
+  @Test
+  void fatalFailureOfTheSelectorIsReportedAndClosesThePort() throws Exception {
+    try (ConnectionLimiter connections = new ConnectionLimiter()) {
+      HttpListener listener = startListener(connections);
+      try {
+        assertThat(listener.hasFailed()).isFalse();
+
+        listener
+            .connector()
+            .getSelectorManager()
+            .getBean(ManagedSelector.class)
+            .getSelector()
+            .close();
+
+        Await.atMost(Duration.ofSeconds(30)).until(listener::hasFailed, "the failure is reported");
+        assertThat(listener.isListening()).isFalse();
+      } finally {
+        listener.stop();
+      }
+    }
+  }
+
+  /** Jetty and the JVM end idle threads by the real clock. */
+  @RealTime
+  @Test
+  void burstOfHalfSentRequestsLeavesNoThreads() throws Exception {
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    List<Socket> sockets = new ArrayList<>();
+    try (ConnectionLimiter connections = new ConnectionLimiter()) {
+      CountDownLatch reading = new CountDownLatch(BURST_CONNECTIONS / 2);
+      HttpListener listener =
+          startListener(
+              connections,
+              exchange -> {
+                reading.countDown();
+                return WebResponse.of(
+                    200, "text/plain", BodyReader.read(exchange.toWebRequest(), 9));
+              });
+      try {
+        int before = threads.getThreadCount();
+        for (int i = 0; i < BURST_CONNECTIONS; i++) {
+          sockets.add(new Socket(LOOPBACK, listener.port()));
+          String end = i % 2 == 0 ? "Ho" : "Host: localhost\r\nContent-Length: 9\r\n\r\nhalf";
+          byte[] request = ("POST / HTTP/1.1\r\n" + end).getBytes(StandardCharsets.US_ASCII);
+          sockets.getLast().getOutputStream().write(request);
+        }
+        reading.await();
+        assertThat(threads.getThreadCount()).isGreaterThan(before + BURST_CONNECTIONS / 4);
+        sockets.forEach(IO::close);
+
+        Await.atMost(Duration.ofSeconds(50))
+            .until(() -> threads.getThreadCount() <= before + 5, "the threads have ended");
+      } finally {
+        sockets.forEach(IO::close);
+        listener.stop();
+      }
     }
   }
 
