@@ -252,8 +252,8 @@ class LargeRequestsTest {
     refuse("import of short lines", 422, _ -> north.post("import", BodyPublishers.ofFile(noise)));
     Path stick = newFile(0, 1 << 20);
     refuse("offline transfer", 422, _ -> north.post("stick", BodyPublishers.ofFile(stick)));
-    String batch = "{\"flights\":[" + "{},".repeat(((1 << 20) - 20) / 3 / SCALE) + "{}]}";
-    refuse("JSON", 400, _ -> north.postJson("notices/batch", batch));
+    String flight = "{\"volumes\":[" + "{},".repeat(((1 << 20) - 20) / 3 / SCALE) + "{}]}";
+    refuse("JSON", 400, _ -> north.postJson("notices", flight));
   }
 
   private Path newTextFile(String head, IntFunction<String> item, String tail) throws IOException {

@@ -25,6 +25,7 @@ import hotline.terrain.Terrain;
 import hotline.testkit.GateTest;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -58,6 +59,20 @@ class KeepOutInputTest {
             .replace('~', '\n');
     return KeepOutParser.parse(
         KeepOutForm.volumeOf(text, levels, when), new BandReader(INPUT, EARTH, 100));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {129, 130})
+  void outlineWithTooManyCornersIsRefusedWithTheLimit(int corners) {
+    String outline =
+        IntStream.range(0, corners)
+            .mapToDouble(i -> 2 * Math.PI * i / corners)
+            .mapToObj(angle ->
+                String.format(
+                    Locale.ROOT, "%.3fN %.3fE", 47 + Math.sin(angle), 8 + Math.cos(angle)))
+            .collect(Collectors.joining("~"));
+
+    assertThatThrownBy(() -> parse(outline, "", "")).hasMessageContaining("3 to 128 positions");
   }
 
   private static String signed(String where, String levels, String when) {
@@ -126,10 +141,11 @@ class KeepOutInputTest {
         "AREA BOUNDED BY $A TO $B TO $C",
         "wi: $A -~$B -~$C. EXC HEMS FLT",
         "40N 30W to 40N 28W to 38.5N 28W to point of origin",
-        "AN AREA DEFINED AS $A (ABC272036.5) TO $B TO $C (ABC266036.4) TO POINT OF ORIGIN SFC-FL180",
-        "NAVAREA IV 123/31.~NORTH ATLANTIC.~1. HAZARDOUS OPERATIONS, SPACE DEBRIS 041200Z TO 041500Z MAR"
-            + " IN AREA BOUND BY~40-00.00N 030-00.00W, 40-00.00N 028-00.00W,~38-30.00N 028-00.00W."
-            + "~2. CANCEL THIS MSG 041600Z MAR 31."
+        "AN AREA DEFINED AS $A (ABC272036.5) TO $B TO $C (ABC266036.4) TO POINT OF ORIGIN"
+            + " SFC-FL180",
+        "NAVAREA IV 123/31.~NORTH ATLANTIC.~1. HAZARDOUS OPERATIONS, SPACE DEBRIS 041200Z TO"
+            + " 041500Z MAR IN AREA BOUND BY~40-00.00N 030-00.00W, 40-00.00N 028-00.00W,~38-30.00N"
+            + " 028-00.00W.~2. CANCEL THIS MSG 041600Z MAR 31."
       })
   void polygonIsReadInEachNotation(String where) {
     assertThat(signed(where, "", "")).contains("the polygon 40N 30W - 40N 28W - 38.5N 28W,");

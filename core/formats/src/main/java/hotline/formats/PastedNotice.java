@@ -48,9 +48,10 @@ public final class PastedNotice {
   /** Matches the text before a list of corners that is not closed, if it announces an area. */
   private static final Pattern AREA_INTRODUCTION_PATTERN =
       Pattern.compile(
-          "(?:^|[.:]|\\bBY(?:[;,]| [^§]{0,80} IN)?|\\b(?:AREA|ZONE|AIRSPACE|ACT|BOUND\\w*|(?:DE)?LIMITED"
-              + "|ENCLOSED|DEFINED|WI|WITHIN|AS|COORD\\w*|PSNS?|POINTS|POLYGON"
-              + "|CORRIDOR|LIMITS)\\b[^§]{0,80})[ (]*(?:1\\) ?)?§");
+          "(?:^|[.:]|\\bBY(?:[;,]| [^§]{0,80}"
+              + " IN)?|\\b(?:AREA|ZONE|AIRSPACE|ACT|BOUND\\w*|(?:DE)?LIMITED"
+              + "|ENCLOSED|DEFINED|WI|WITHIN|AS|COORD\\w*|PSNS?|POINTS|POLYGON|CORRIDOR|LIMITS)\\b[^§]{0,80})["
+              + " (]*(?:1\\) ?)?§");
 
   /** Matches a list of positions, if nothing beside it could be a further point. */
   private static final Pattern COMPLETE_LIST_PATTERN =
@@ -121,6 +122,9 @@ public final class PastedNotice {
     if (hasSeveralAreas()) {
       throw new BadInput("keep-out.refused.several");
     }
+    if (area.figures().stream().anyMatch(each -> each.points().size() > Outline.VERTICES_MAX)) {
+      throw new BadInput("input.impossible.footprint", Outline.VERTICES_MAX);
+    }
     Optional<String> unread =
         unused
             .excerpt()
@@ -169,8 +173,7 @@ public final class PastedNotice {
 
   private boolean isComplete(Figure figure) {
     List<Position> points = figure.points();
-    return points.size() <= Outline.VERTICES_MAX
-        && area.arcs().size() <= (figure.radiusMm() == 0 ? ARCS_MAX : 0)
+    return area.arcs().size() <= (figure.radiusMm() == 0 ? ARCS_MAX : 0)
         && (points.getFirst().equals(points.getLast())
             || (COMPLETE_LIST_PATTERN.matcher(area.remainder()).find()
                 && ((figure.radiusMm() > 0 && !area.remainder().contains(", §"))

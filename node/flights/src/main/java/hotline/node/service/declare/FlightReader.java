@@ -174,7 +174,10 @@ public final class FlightReader {
     int allowed = terms.limits().volumesPerNotice();
     if (volumes.isEmpty() || volumes.size() > allowed) {
       throw new RefusedException(
-          Refusals.TOO_MANY_VOLUMES.code(), Sentence.of("notice.volume-count", allowed));
+          Refusals.TOO_MANY_VOLUMES.code(),
+          volumes.isEmpty()
+              ? Sentence.of("notice.volume-count", allowed)
+              : Sentence.of("notice.too-many-volumes", volumes.size(), allowed));
     }
   }
 

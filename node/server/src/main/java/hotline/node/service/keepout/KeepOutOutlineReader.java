@@ -236,6 +236,9 @@ final class KeepOutOutlineReader {
       throw new BadInput(
           "keep-out.refused.unread", corners.stream().map(KeepOutText::formatPoint).toList());
     }
+    if (corners.size() > Outline.VERTICES_MAX) {
+      throw new BadInput("input.impossible.footprint", Outline.VERTICES_MAX);
+    }
     if (Outline.check(corners).isPresent()) {
       throw new BadInput(
           corners.lastIndexOf(corners.getFirst()) > 2

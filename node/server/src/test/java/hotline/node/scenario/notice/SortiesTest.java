@@ -12,6 +12,7 @@ import hotline.node.succession.CarryOver;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @GateTest
 class SortiesTest {
   private static final String HAWK2 =
-      "LSMP [take off 1465 ft, 300 kt, rate 3000 ft/min] to Thun [FL220] to Chur to Chur [FL180-200, stay 40 min, 10 NM] to LSMP [FL220, land]";
+      "LSMP [take off 1465 ft, 300 kt, rate 3000 ft/min] to Thun [FL220] to Chur to Chur"
+          + " [FL180-200, stay 40 min, 10 NM] to LSMP [FL220, land]";
 
   @TempDir Path folder;
   private TwoNodes line;
@@ -58,6 +60,40 @@ class SortiesTest {
         .filter(each -> Objects.equals(each.label(), request.label()))
         .findFirst()
         .orElseThrow();
+  }
+
+  @Test
+  void rotationWithTooManyStopsIsToldToDeclareItInParts() {
+    String stops =
+        " to LSZB [6000 ft AMSL, land 1675 ft, stay 5 min] to LSME [6000 ft AMSL, land 1400 ft,"
+            + " stay 5 min]";
+    String rotation =
+        "LSME [take off 1400 ft, 120 kt]" + stops.repeat(20) + " to LSZB [6000 ft AMSL, land]";
+
+    Reply reply = line.north().submit(sortie(rotation));
+
+    assertThat(reply.code()).as(reply.sentence().toString()).isEqualTo("too-many-volumes");
+    assertThat(reply.sentence().toString()).contains("256 volumes", "in parts");
+  }
+
+  @Test
+  void flightWithTooManyVolumesIsToldHowManyItNeeds() {
+    var volume =
+        CarryOver.OpenFlight.requestFor(
+                CarryOver.OpenFlight.declarationOf(declare(sortie(HAWK2))), null)
+            .volumes()
+            .getFirst();
+
+    Reply reply =
+        line.north()
+            .submit(
+                NoticeRequest.Declare.builder("transit")
+                    .volumes(Collections.nCopies(257, volume))
+                    .build());
+
+    assertThat(reply.code()).isEqualTo("too-many-volumes");
+    assertThat(reply.sentence().toString())
+        .contains("needs 257 volumes, but the terms allow 256", "several parts");
   }
 
   @ParameterizedTest

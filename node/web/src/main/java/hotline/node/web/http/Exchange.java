@@ -31,7 +31,8 @@ import org.eclipse.jetty.websocket.server.WebSocketCreator;
 public final class Exchange {
   /**
    * The maximum number of bytes of a refused request body that are read and discarded before the
-   * connection of an unauthenticated client is closed.
+   * connection of an unauthenticated client is closed. For any other client, only the time is
+   * limited, because many programs send their whole body before they read the refusal.
    */
   private static final int DISCARDED_BODY_BYTES_MAX = 1 << 20;
 
@@ -208,7 +209,7 @@ public final class Exchange {
       endPoint.awaitRequest(http);
       completion.succeeded();
     } else {
-      body.discard(authenticated ? BodyReader.EVIDENCE_FILE_BYTES_MAX : DISCARDED_BODY_BYTES_MAX);
+      body.discard(authenticated ? Long.MAX_VALUE : DISCARDED_BODY_BYTES_MAX);
       abort();
     }
   }

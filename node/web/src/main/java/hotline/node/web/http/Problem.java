@@ -40,9 +40,24 @@ public record Problem(
           Refusals.STALE.code(),
           Refusals.STALE_TERMS.code(),
           RefusalCodes.KEY_IN_PROGRESS,
+          RefusalCodes.AMENDMENT_WAITS,
           ChainVerdict.GAP,
           ChainVerdict.WRONG_PREVIOUS,
           ChainVerdict.SEQUENCE_USED);
+
+  /**
+   * The codes of refusals that are caused by the condition of a node, and are reported with HTTP
+   * status 503. The same request may succeed later.
+   */
+  private static final Set<String> UNAVAILABLE_CODES =
+      Set.of(
+          RefusalCodes.BUSY,
+          RefusalCodes.DISK,
+          RefusalCodes.HOST_NOT_REACHED,
+          RefusalCodes.NOT_KNOWN,
+          RefusalCodes.PLAN_BUSY,
+          RefusalCodes.SEQUENCER_FAILED,
+          RefusalCodes.URGENT_ONLY);
 
   public static Problem of(int status, String code, String detail) {
     return new Problem("about:blank", titleForStatus(status), status, detail, code, null, null);
@@ -50,15 +65,12 @@ public record Problem(
 
   /** Returns the problem for a request that cannot be parsed as HTTP. */
   static Problem malformedHttp(int status) {
-    return of(
-        status,
-        MALFORMED_HTTP_CODE,
-        "The request is not valid HTTP/1.1, or exceeds this node's limits.");
+    return of(status, MALFORMED_HTTP_CODE, "The request is not valid HTTP/1.1.");
   }
 
-  /** Returns the problem for a request that the rules of the line refused. */
+  /** Returns the problem for a request that the node or the rules of the line refused. */
   static Problem fromRefusedReply(Reply reply) {
-    int status = reply.code().equals("not-known") ? 503 : 422;
+    int status = UNAVAILABLE_CODES.contains(reply.code()) ? 503 : 422;
     if (CONFLICT_CODES.contains(reply.code())) {
       status = 409;
     }

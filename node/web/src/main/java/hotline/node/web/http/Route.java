@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * One operation of {@code /line/v1}, used both for dispatch and for the OpenAPI document.
@@ -123,8 +125,16 @@ public record Route(
 
     /** Parses the request body, which must be JSON, as a record of the given type. */
     public <T extends Record> T parseJsonBody(Class<T> type) {
+      return parseJsonBody(type, _ -> {});
+    }
+
+    /**
+     * Acts like {@link #parseJsonBody(Class)}, but lets {@code check} refuse the body before any
+     * record is built from it.
+     */
+    public <T extends Record> T parseJsonBody(Class<T> type, Consumer<ObjectNode> check) {
       requireContentType("application/json");
-      return Json.read(bodyBytes(), type, _ -> {});
+      return Json.read(bodyBytes(), type, check);
     }
 
     /**

@@ -100,7 +100,7 @@ public final class ApiRoutes {
             List.of(),
             new Body.Json(FlightBatch.class, false),
             new ResponseType.ObjectArray(Reply.class),
-            call -> declareAll(call, call.parseJsonBody(FlightBatch.class).flights())),
+            this::declareAll),
         new Route(
             "POST",
             "/notices/{id}/find-shift",
@@ -151,14 +151,20 @@ public final class ApiRoutes {
     }
   }
 
-  private WebResponse declareAll(Route.Call call, List<NoticeRequest.Declare> flights) {
-    if (flights.size() > BATCH_FLIGHTS_MAX) {
+  private WebResponse declareAll(Route.Call call) {
+    FlightBatch batch =
+        call.parseJsonBody(
+            FlightBatch.class, body -> requireAllowedBatchSize(body.path("flights").size()));
+    return IdempotentRequests.declareAll(line, call, batch.flights());
+  }
+
+  private static void requireAllowedBatchSize(int flights) {
+    if (flights > BATCH_FLIGHTS_MAX) {
       throw Problem.newException(
           413,
           RefusalCodes.TOO_MANY_FLIGHTS,
           "Send at most " + BATCH_FLIGHTS_MAX + " flights in one batch. Nothing was declared.");
     }
-    return IdempotentRequests.declareAll(line, call, flights);
   }
 
   private WebResponse findShift(String noticeId) {

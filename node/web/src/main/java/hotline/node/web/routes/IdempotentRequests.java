@@ -84,10 +84,6 @@ final class IdempotentRequests {
     try {
       return WebResponse.json(200, line.declareAllOnce(callerOf(call) + "\n" + key, flights));
     } catch (RefusedException e) {
-      if (e.code().equals(RefusalCodes.DISK)) {
-        // Some flights may have been declared, so the client must repeat the batch.
-        throw Problem.newException(503, e.code(), e.reply().sentence());
-      }
       return Route.toResponse(e.reply());
     }
   }
