@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -18,6 +19,7 @@ import hotline.line.commitment.DeclaredVolumes;
 import hotline.node.base.DiskThread;
 import hotline.node.peer.PeerEndpoints;
 import hotline.testkit.GateTest;
+import hotline.text.json.ParserFactories;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,6 +129,63 @@ class ArchitectureTest {
         .dependOnClassesThat()
         .resideInAPackage("org.eclipse.jetty..")
         .check(MAIN_CLASSES);
+  }
+
+  /** Any other factory of Jackson would retain the member names of everything that it parses. */
+  @Test
+  void everyParserFactoryHasTheCommonConfiguration() {
+    List<JavaCodeUnit> creators =
+        MAIN_CLASSES.stream()
+            .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+            .filter(ArchitectureTest::createsParserFactory)
+            .map(JavaCodeUnitAccess::getOrigin)
+            .toList();
+
+    assertThat(creators)
+        .extracting(creator -> creator.getOwner().getSimpleName())
+        .as("the classes that configure JSON, and the two that read TOML")
+        .containsOnly("ParserFactories", "JsonMappers", "NodeConfigFile", "SheetFile");
+    assertThat(creators)
+        .allMatch(creator ->
+            creator.getMethodCallsFromSelf().stream()
+                .anyMatch(call -> call.getTargetOwner().isEquivalentTo(ParserFactories.class)));
+  }
+
+  private static boolean createsParserFactory(JavaCodeUnitAccess<?> access) {
+    return access.getName().matches("<init>|builder.*")
+        && access
+            .getTargetOwner()
+            .getName()
+            .matches("tools\\.jackson\\..*(Mapper|(?<!Node)Factory|Builder)");
+  }
+
+  /** The names in a node's own data are those that its code has written, so they are few. */
+  @Test
+  void jacksonsOwnMapperReadsOnlyWhatTheNodeHasStored() {
+    assertThat(
+            MAIN_CLASSES.stream()
+                .filter(type ->
+                    !type.getSource()
+                        .orElseThrow()
+                        .getUri()
+                        .toString()
+                        .matches(".*(testkit|test-classes).*"))
+                .filter(type -> usesMapper(type, "shared"))
+                .filter(type -> usesMapper(type, "read.*|create.*Parser"))
+                .map(JavaClass::getSimpleName))
+        .as("classes that should use JsonMappers.shared()")
+        .isNotEmpty()
+        .allMatch(name ->
+            name.matches(
+                ".*(Store|History)|CarryOverFolder|FindingSpool|LastBackup|SavedPlan"
+                    + "|SpreadsheetFlights|StateFile"));
+  }
+
+  private static boolean usesMapper(JavaClass type, String methodPattern) {
+    return type.getCodeUnitAccessesFromSelf().stream()
+        .anyMatch(access ->
+            access.getName().matches(methodPattern)
+                && access.getTargetOwner().getName().matches("tools\\.jackson\\..*Mapper"));
   }
 
   @Test

@@ -32,9 +32,8 @@ record Reading(String party, String command, JsonNode output) {
    */
   private static final Pattern VOLATILE_PATH_PATTERN =
       Pattern.compile(
-          ".*/(startsInSeconds|leadSeconds|delivery/confirmed|spreadsheet/notes|seen/(entity|reference|delivery/sent))"
-              + "|.*: aircraft list: /\\d+/words"
-              + "|east: incident transfers \\w+: /\\d+/since");
+          ".*/(startsInSeconds|leadSeconds|delivery/confirmed|spreadsheet/notes|seen/(entity|reference|delivery/sent))|.*:"
+              + " aircraft list: /\\d+/words|east: incident transfers \\w+: /\\d+/since");
 
   /** Matches the times that a running node holds more precisely than it stores them. */
   private static final Pattern ROUNDED_TIME_PATH_PATTERN = Pattern.compile(".*/(ended|since)");
@@ -55,7 +54,8 @@ record Reading(String party, String command, JsonNode output) {
   /** The present wording of each phrase that a release gave for its stored instructions. */
   private static final Map<String, String> PRESENT_PHRASES_BY_SAVED =
       Map.of(
-          "hold at 46 N 9 E until 1821, climb and maintain FL280-290, then FL120 on leaving the hold",
+          "hold at 46 N 9 E until 1821, climb and maintain FL280-290, then FL120 on leaving the"
+              + " hold",
           "hold at 110° true 2 NM from Lugano until 1821, climb to FL280-290, on leaving the hold"
               + " descend to FL120",
           "hold at 46 N 9 E until 2111, climb to FL280-290, on leaving the hold descend to FL120",
@@ -63,8 +63,9 @@ record Reading(String party, String command, JsonNode output) {
               + " descend to FL120",
           "CLIMBING, hold at 46 N 9 E until 1821, climb and maintain block flight level 280 through"
               + " 290, then flight level 120 on leaving the hold",
-          "CLIMBING, hold at 110° true 2 NM from Lugano until 1821, climb to and maintain block flight"
-              + " level 280 to flight level 290, on leaving the hold descend to flight level 120",
+          "CLIMBING, hold at 110° true 2 NM from Lugano until 1821, climb to and maintain block"
+              + " flight level 280 to flight level 290, on leaving the hold descend to flight level"
+              + " 120",
           "stay at or above flight level 160",
           "maintain flight level 160 or above",
           "stay at or below flight level 150",

@@ -9,6 +9,7 @@ import hotline.cli.client.UnreachableException.ConnectionLostException;
 import hotline.node.account.ScopedToken;
 import hotline.node.tls.ClientTls;
 import hotline.node.web.auth.TokenProof;
+import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,11 +43,11 @@ import tools.jackson.databind.json.JsonMapper;
  * thread-safe.
  */
 final class ApiConnection implements AutoCloseable {
-  static final JsonMapper JSON = JsonMapper.shared();
+  static final JsonMapper JSON = JsonMappers.shared();
 
   /** Omits null members, so that more flights fit into the limit of a request. */
   private static final JsonMapper REQUEST_MAPPER =
-      JsonMapper.builder()
+      JsonMappers.builder()
           .changeDefaultPropertyInclusion(
               all -> all.withValueInclusion(JsonInclude.Include.NON_NULL))
           .build();

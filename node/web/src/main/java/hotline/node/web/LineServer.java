@@ -27,7 +27,6 @@ import hotline.node.web.auth.Sessions;
 import hotline.node.web.auth.Tickets;
 import hotline.node.web.auth.TokenProof;
 import hotline.node.web.auth.VisitorLookup;
-import hotline.node.web.http.BodyReader;
 import hotline.node.web.http.EventStreams;
 import hotline.node.web.http.Exchange;
 import hotline.node.web.http.HostNames;
@@ -157,7 +156,7 @@ public final class LineServer implements AutoCloseable {
             tlsSettings == null ? null : tlsSettings.tlsPort(),
             connections,
             settings.bodyTimeout(),
-            BodyReader.EVIDENCE_FILE_BYTES_MAX + 1L,
+            Long.MAX_VALUE, // Each route refuses a body with its own limit.
             exchange -> HttpAdapter.handle(exchange, () -> handle(exchange)));
   }
 

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.Reply;
-import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,7 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests that a refusal of the API names its cause, and has a status that fits it. */
+/**
+ * Tests that a refusal of the API names its cause, and has a status that fits it. It needs a port,
+ * because some refusals depend on how the body arrives.
+ */
+@RealTime
 class RefusalCausesTest {
   private WebFixture web;
 
@@ -98,7 +102,6 @@ class RefusalCausesTest {
   }
 
   @Test
-  @GateTest
   void clientThatSendsItsWholeFileBeforeReadingLearnsTheLimit() throws Exception {
     int mebibytes = 80;
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), web.server.port())) {

@@ -62,11 +62,6 @@ public final class HttpAdapter {
     }
   }
 
-  /** Refuses a request that exceeds the limits of its port. */
-  static void refuse(Exchange exchange, int status) throws IOException {
-    handlePeerRequest(exchange, () -> WebResponse.problem(Problem.malformedHttp(status)));
-  }
-
   private static Optional<WebResponse> runHandler(
       String method, Supplier<Optional<WebResponse>> handler) {
     try {
