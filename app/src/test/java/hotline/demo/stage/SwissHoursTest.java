@@ -10,7 +10,7 @@ import hotline.demo.stage.DemoContext.NoticePair;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.planning.NoticeConflicts;
+import hotline.line.planning.KnownVolumes;
 import hotline.line.planning.NoticeVolumes;
 import hotline.line.terms.TermsDefaults;
 import hotline.testkit.GateTest;
@@ -121,7 +121,9 @@ class SwissHoursTest {
   private static Set<NoticePair> searchConflicts(
       List<NoticeVolumes> north, List<NoticeVolumes> south) {
     Set<NoticePair> found = new HashSet<>();
-    NoticeConflicts.search(north, south, TermsDefaults.SEPARATION)
+    KnownVolumes known = KnownVolumes.of(south, TermsDefaults.SEPARATION);
+    north.stream()
+        .flatMap(notice -> known.conflictsOf(notice).stream())
         .forEach(conflict ->
             found.add(
                 new NoticePair(

@@ -9,6 +9,7 @@ import hotline.airspace.Extent;
 import hotline.airspace.HeightBand;
 import hotline.airspace.Minima;
 import hotline.airspace.Position;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
@@ -75,9 +76,9 @@ class EnquiriesTest {
     for (ExactVolume other : otherVolumes) {
       if (ownVolumes.stream()
           .anyMatch(ownVolume ->
-              ownVolume
-                  .toProtectedVolume(DEFAULT_MINIMA)
-                  .conflictsWith(other.toProtectedVolume(DEFAULT_MINIMA)))) {
+              ProtectedVolume.of(ownVolume.volume(), ownVolume.path(), DEFAULT_MINIMA)
+                  .conflictsWith(
+                      ProtectedVolume.of(other.volume(), other.path(), DEFAULT_MINIMA)))) {
         assertThat(requestedExtents)
             .anyMatch(extents -> extents.intersects(other, DATUM_MARGIN_FT));
       }

@@ -11,6 +11,7 @@ import hotline.airspace.HeightBand;
 import hotline.airspace.Outline;
 import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
+import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.line.commitment.ExactVolume;
@@ -54,9 +55,11 @@ class NoticeConflictsTest {
       for (NoticeVolumes other : others) {
         for (ExactVolume firstVolume : one.volumes()) {
           for (ExactVolume secondVolume : other.volumes()) {
-            if (firstVolume
-                .toProtectedVolume(SEPARATION_TERMS.minima())
-                .conflictsWith(secondVolume.toProtectedVolume(SEPARATION_TERMS.minima()))) {
+            if (ProtectedVolume.of(
+                    firstVolume.volume(), firstVolume.path(), SEPARATION_TERMS.minima())
+                .conflictsWith(
+                    ProtectedVolume.of(
+                        secondVolume.volume(), secondVolume.path(), SEPARATION_TERMS.minima()))) {
               expected.add(one.notice() + " " + other.notice());
               assertCoversOverlap(
                   findConflict(conflicts, one, other), firstVolume.volume(), secondVolume.volume());

@@ -76,25 +76,4 @@ public record Report(
       long arranged,
       long overtaken,
       long disputes) {}
-
-  /** Returns a party's counts, summed over all weeks and places. */
-  public PartyCounts totalCountsOf(String party) {
-    return activities.stream()
-        .filter(each -> each.party().equals(party))
-        .map(Activity::figures)
-        .reduce(PartyCounts.NONE, PartyCounts::plus);
-  }
-
-  /**
-   * Returns the numbers of a party's answered and missed line checks, summed over all weeks. The
-   * result's week is set to {@link Week#OUT_OF_RANGE}, as it covers no single week.
-   */
-  public Checks totalLineChecksOf(String party) {
-    List<Checks> partyChecks = checks.stream().filter(each -> each.party().equals(party)).toList();
-    return new Checks(
-        Week.OUT_OF_RANGE,
-        party,
-        partyChecks.stream().mapToLong(Checks::proven).sum(),
-        partyChecks.stream().mapToLong(Checks::missed).sum());
-  }
 }

@@ -99,9 +99,9 @@ class StatisticsTest {
     submitBreachAnswer(breach, BreachBody.Reply.ACCEPTS);
     submitBreachAnswer(breach, BreachBody.Reply.DISPUTES);
     Report report = computeStatistics(line).report(line.nowUs);
-    assertThat(report.totalCountsOf("south"))
+    assertThat(totalCountsOf(report, "south"))
         .isEqualTo(new PartyCounts(2, 1, 0, 0, 1, 1, 1, 0, 1, 0));
-    assertThat(report.totalCountsOf("north")).isEqualTo(PartyCounts.NONE);
+    assertThat(totalCountsOf(report, "north")).isEqualTo(PartyCounts.NONE);
     assertThat(report.answers())
         .containsExactly(new Report.Answers(Kind.STOP, "north", 1, 1, 9_087, 9_087));
     assertThat(report.activities())
@@ -109,8 +109,7 @@ class StatisticsTest {
         .containsExactly(new CountedPlace(CountedPlace.Sort.ZONE, "east"), CountedPlace.NOWHERE);
     assertThat(report.checks()).as("no line check is due yet").isEmpty();
     long dayUs = 86_400_000_000L;
-    assertThat(
-            computeStatistics(line).report(line.nowUs + dayUs).totalLineChecksOf("south").missed())
+    assertThat(missedChecksOf(computeStatistics(line).report(line.nowUs + dayUs), "south"))
         .as("one missed check for each half hour of a day")
         .isEqualTo(48);
   }
@@ -123,8 +122,7 @@ class StatisticsTest {
     TestSigner.Draft sign = line.draft(north, new TermsBody.Sign(next.hash()));
     assertThat(line.submit(north, sign.withTime(Header.TIME_US_MAX)).code()).isEqualTo("ok");
     long dayUs = 86_400_000_000L;
-    assertThat(
-            computeStatistics(line).report(line.nowUs + dayUs).totalLineChecksOf("south").missed())
+    assertThat(missedChecksOf(computeStatistics(line).report(line.nowUs + dayUs), "south"))
         .isEqualTo(48);
   }
 
@@ -193,7 +191,7 @@ class StatisticsTest {
               HistoryGenerator.createForNewLine(Chance.of(seed)).appendRandomEntries(300).line;
           Report report = computeStatistics(history).report(history.nowUs);
           for (String party : history.genesis.parties()) {
-            assertThat(report.totalCountsOf(party))
+            assertThat(totalCountsOf(report, party))
                 .as("seed %d, %s", seed, party)
                 .isEqualTo(recomputePartyCounts(history, party));
             for (Kind kind : Kind.values()) {
@@ -294,5 +292,19 @@ class StatisticsTest {
     Statistics statistics = new Statistics();
     line.outcomes.forEach(statistics::countEntry);
     return statistics;
+  }
+
+  private static PartyCounts totalCountsOf(Report report, String party) {
+    return report.activities().stream()
+        .filter(each -> each.party().equals(party))
+        .map(Report.Activity::figures)
+        .reduce(PartyCounts.NONE, PartyCounts::plus);
+  }
+
+  private static long missedChecksOf(Report report, String party) {
+    return report.checks().stream()
+        .filter(each -> each.party().equals(party))
+        .mapToLong(Report.Checks::missed)
+        .sum();
   }
 }

@@ -4,8 +4,6 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.DeclaredVolume;
 import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
-import hotline.airspace.Minima;
-import hotline.airspace.ProtectedVolume;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.text.BadInput;
@@ -36,14 +34,6 @@ public record ExactVolume(Volume volume, @Nullable FlightPath path) {
         throw new BadInput(fault);
       }
     }
-  }
-
-  /**
-   * Returns the airspace that this volume occupies when it is widened by the given separation
-   * minima.
-   */
-  public ProtectedVolume toProtectedVolume(Minima minima) {
-    return ProtectedVolume.of(volume, path, minima);
   }
 
   /** Returns this volume located among the zones and levels of the agreed minima. */

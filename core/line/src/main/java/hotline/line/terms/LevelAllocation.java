@@ -304,14 +304,6 @@ public final class LevelAllocation {
     return shares.stream().filter(share -> share.cells().contains(position)).toList();
   }
 
-  /** Returns the party that has a pressure altitude at a position, or empty if it is shared. */
-  public Optional<String> ownerAt(Position position, long pressureFt) {
-    return sharesAt(position).stream()
-        .filter(share -> share.includes(pressureFt, pressureFt))
-        .map(Share::party)
-        .findFirst();
-  }
-
   /** Returns the levels of a party at a position, in ascending order. */
   public List<LevelBand> bandsAt(String party, Position position) {
     return LevelBand.merged(

@@ -16,6 +16,7 @@ import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,6 +67,13 @@ class LevelAllocationTest {
     return BASE.toDraft().set(Zone.CLAUSE, zones).build();
   }
 
+  private static Optional<String> ownerAt(LevelAllocation allocation, Position at, long feet) {
+    return allocation.sharesAt(at).stream()
+        .filter(share -> share.includes(feet, feet))
+        .map(LevelAllocation.Share::party)
+        .findFirst();
+  }
+
   @Test
   void rowBecomesAZoneWithTheFixedWording() {
     Terms terms = edit(BASE, "levels", "north = fl360 to FL370, FL300–310 = East");
@@ -73,16 +81,16 @@ class LevelAllocationTest {
     assertThat(rowsOf(terms)).containsExactly("north = FL300-310 FL360-370 = east");
     assertThat(Sheet.forNextTerms(terms).clause("zones").orElseThrow().values()).hasSize(2);
     LevelAllocation allocation = LevelAllocation.of(terms);
-    assertThat(allocation.ownerAt(IN_EAST, 31_000)).contains("north");
-    assertThat(allocation.ownerAt(IN_EAST, 32_000)).isEmpty();
-    assertThat(allocation.ownerAt(Position.ofDegrees(46.8, 5.2), 31_000)).isEmpty();
+    assertThat(ownerAt(allocation, IN_EAST, 31_000)).contains("north");
+    assertThat(ownerAt(allocation, IN_EAST, 32_000)).isEmpty();
+    assertThat(ownerAt(allocation, Position.ofDegrees(46.8, 5.2), 31_000)).isEmpty();
   }
 
   @Test
   void levelsFollowTheirZoneAndPreventItsRemoval() {
     Terms terms = edit(BASE, "levels", "north = FL300 = east");
     Terms moved = edit(terms, "zones", "east = East = 40 N 9 E; 41 N 9 E; 41 N 10 E");
-    assertThat(LevelAllocation.of(moved).ownerAt(Position.ofDegrees(40.8, 9.2), 30_000))
+    assertThat(ownerAt(LevelAllocation.of(moved), Position.ofDegrees(40.8, 9.2), 30_000))
         .contains("north");
     assertThat(errorOf(terms, "zones", WEST)).contains("not a zone of this draft");
     assertThat(edit(terms, "levels").zones()).isEqualTo(BASE.zones());

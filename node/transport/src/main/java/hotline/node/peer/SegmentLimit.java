@@ -13,7 +13,6 @@ import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.net.Socket;
 import java.nio.ByteOrder;
-import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +59,7 @@ final class SegmentLimit {
     }
   }
 
-  private record TcpSocket(int descriptor, int segmentBytes) {}
+  record TcpSocket(int descriptor, int segmentBytes) {}
 
   static boolean isSupported() {
     return "Linux".equals(System.getProperty("os.name"));
@@ -93,18 +92,7 @@ final class SegmentLimit {
     }
   }
 
-  /** Returns the size of the segments that a socket sends, or empty if that is not known. */
-  static OptionalInt segmentBytesOf(Socket socket) {
-    try (Arena arena = Arena.ofConfined()) {
-      return isSupported()
-          ? OptionalInt.of(find(socket.getLocalPort(), arena).segmentBytes())
-          : OptionalInt.empty();
-    } catch (Throwable _) {
-      return OptionalInt.empty();
-    }
-  }
-
-  private static TcpSocket find(int localPort, Arena arena) throws Throwable {
+  static TcpSocket find(int localPort, Arena arena) throws Throwable {
     MemorySegment address = arena.allocate(SOCKET_ADDRESS_BYTES, Long.BYTES);
     MemorySegment length = arena.allocate(JAVA_INT);
     MemorySegment value = arena.allocate(JAVA_INT);

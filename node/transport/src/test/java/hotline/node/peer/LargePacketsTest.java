@@ -9,6 +9,7 @@ import hotline.testkit.RealTime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.foreign.Arena;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,22 +29,25 @@ class LargePacketsTest {
   }
 
   /** Returns the segment size that the called end has agreed to send, or 0 if it is not known. */
-  private static int segmentBytesOfTheCalledEnd(boolean limitSegments) throws IOException {
+  private static int segmentBytesOfTheCalledEnd(boolean limitSegments) throws Throwable {
     PeerConnection connection = new PeerConnection();
     Socket accepted;
     try (ServerSocket listener = listen()) {
       connection.open(addressOf(listener), null, limitSegments);
       accepted = listener.accept();
     }
-    try (accepted) {
-      return SegmentLimit.segmentBytesOf(accepted).orElse(0);
+    try (accepted;
+        Arena arena = Arena.ofConfined()) {
+      return SegmentLimit.isSupported()
+          ? SegmentLimit.find(accepted.getLocalPort(), arena).segmentBytes()
+          : 0;
     } finally {
       connection.close();
     }
   }
 
   @Test
-  void callersLimitAlsoBindsTheCalledEndOnLinux() throws IOException {
+  void callersLimitAlsoBindsTheCalledEndOnLinux() throws Throwable {
     int limited = segmentBytesOfTheCalledEnd(true);
     int unlimited = segmentBytesOfTheCalledEnd(false);
     if (SegmentLimit.isSupported()) {

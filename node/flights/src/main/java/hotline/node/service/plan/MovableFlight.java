@@ -101,11 +101,6 @@ record MovableFlight(
     return flown.airspace();
   }
 
-  /** Returns whether the aircraft is known to be early or late. */
-  boolean isOffItsTime() {
-    return !flown.timing().isAsDeclared();
-  }
-
   static RefusedException volumesMissingException() {
     return new RefusedException(
         RefusalCodes.VOLUMES_MISSING, Sentence.of("notice.volumes-missing"));

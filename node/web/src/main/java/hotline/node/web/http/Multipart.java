@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -166,10 +165,5 @@ public record Multipart(Map<String, List<String>> fields, byte @Nullable [] file
       }
       throw malformedFormException();
     }
-  }
-
-  /** Returns the file, if one was chosen. */
-  Optional<byte[]> chosenFile() {
-    return Optional.ofNullable(file);
   }
 }

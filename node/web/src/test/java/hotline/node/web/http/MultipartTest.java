@@ -25,13 +25,12 @@ class MultipartTest {
           byte[] file = Chance.of(seed).bytes((int) Chance.of(seed).between(0, 3_000));
           Multipart read = Multipart.read(CONTENT_TYPE, buildFormBody(file, "a b\r\nü"));
           assertThat(read.fields().get("csrf")).containsExactly("a b\r\nü");
-          assertThat(read.chosenFile())
-              .hasValueSatisfying(bytes -> assertThat(bytes).isEqualTo(file));
+          assertThat(read.file()).isEqualTo(file);
         });
     assertThat(
             Multipart.read("multipart/form-data; boundary=\"xYz\"", buildFormBody(new byte[1], "t"))
-                .chosenFile())
-        .isPresent();
+                .file())
+        .isNotNull();
   }
 
   @Test
@@ -46,7 +45,7 @@ class MultipartTest {
             "",
             "--xYz--",
             "");
-    assertThat(parseForm(CONTENT_TYPE, body).chosenFile()).isEmpty();
+    assertThat(parseForm(CONTENT_TYPE, body).file()).isNull();
   }
 
   @Test
