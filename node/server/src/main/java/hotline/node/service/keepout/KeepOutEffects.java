@@ -1,10 +1,7 @@
 package hotline.node.service.keepout;
 
-import hotline.airspace.AgreedMinima;
-import hotline.airspace.DeclaredVolume;
 import hotline.airspace.Extent;
 import hotline.airspace.TimeInterval;
-import hotline.airspace.Volume;
 import hotline.api.view.KeepOutViews.AffectedAircraft;
 import hotline.api.view.KeepOutViews.AffectedFlight;
 import hotline.api.view.KeepOutViews.KeepOutEffect;
@@ -14,10 +11,8 @@ import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.Body;
 import hotline.line.body.NoticeBody;
-import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
 import hotline.line.terms.Terms;
-import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.NoticeText;
@@ -31,13 +26,10 @@ import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWarning;
 import hotline.traffic.area.Intrusion;
 import hotline.traffic.track.Track;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,21 +41,19 @@ import java.util.function.Supplier;
  * node's own data, so it needs neither the host nor the sender. This class is thread-safe.
  */
 public final class KeepOutEffects {
-  private static final int CACHED_KEEP_OUTS_MAX = 2_000;
+  private static final Comparator<AffectedFlight> SOONEST_FIRST =
+      Comparator.comparing(AffectedFlight::enters)
+          .thenComparing(AffectedFlight::name)
+          .thenComparing(AffectedFlight::entity);
 
   /** One version of a flight, which is recorded or still waits for the host. */
   private record OwnFlight(NoticeRef notice, NoticeStatus state, List<Extent> extents) {}
-
-  private record CacheKey(List<Volume> volumes, Object termsHash, long localShiftCount) {}
 
   private final SigningContext context;
   private final PrivateStore store;
   private final LiveTraffic traffic;
   private final Supplier<FlightCoverage> coverage;
-
-  /** For each keep-out, the crossings of the flights that its latest query examined. */
-  private final Map<CacheKey, Map<NoticeRef, List<TimeInterval>>> cachedCrossings =
-      Collections.synchronizedMap(BoundedMap.evictingLeastRecentlyUsed(CACHED_KEEP_OUTS_MAX));
+  private final CachedCrossings crossings;
 
   public KeepOutEffects(
       SigningContext context,
@@ -74,6 +64,7 @@ public final class KeepOutEffects {
     this.store = store;
     this.traffic = traffic;
     this.coverage = coverage;
+    crossings = new CachedCrossings(store);
   }
 
   /**
@@ -87,7 +78,7 @@ public final class KeepOutEffects {
     if (keepOuts.isEmpty()) {
       return Map.of();
     }
-    List<OwnFlight> flights = ownFlights();
+    Map<String, List<AffectedFlight>> flights = findFlights(keepOuts);
     List<String> unseen =
         coverage.get().unseenFlights().stream()
             .filter(FlightCoverage.ExpectedFlight::own)
@@ -99,7 +90,7 @@ public final class KeepOutEffects {
       effects.put(
           each.id(),
           new KeepOutEffect(
-              findFlights(each, flights),
+              flights.getOrDefault(each.id(), List.of()),
               aircraft.getOrDefault(each.id(), List.of()),
               unseen,
               unchecked));
@@ -107,11 +98,11 @@ public final class KeepOutEffects {
     return effects;
   }
 
-  private List<OwnFlight> ownFlights() {
+  private Map<NoticeRef, OwnFlight> ownFlights() {
     // Read the outbox before the record, so that a notice that is recorded between the two reads is
     // not missed.
     List<Statement> waiting = List.copyOf(context.outbox().waitingStatements());
-    Map<NoticeRef, OwnFlight> flights = new LinkedHashMap<>();
+    Map<NoticeRef, OwnFlight> flights = new HashMap<>();
     Map<EntityId, NoticeStatus> states = new HashMap<>();
     for (Notice each :
         context.read(state ->
@@ -131,56 +122,36 @@ public final class KeepOutEffects {
             flights.putIfAbsent(notice, new OwnFlight(notice, state, body.extents()));
           });
     }
-    return List.copyOf(flights.values());
+    return flights;
   }
 
-  private List<AffectedFlight> findFlights(KeepOutObstacle keepOut, List<OwnFlight> flights) {
+  private Map<String, List<AffectedFlight>> findFlights(List<KeepOutObstacle> keepOuts) {
     Terms terms = context.terms().orElse(null);
     if (terms == null) {
-      return List.of();
+      return Map.of();
     }
-    AgreedMinima minima = terms.minima();
-    List<DeclaredVolume> blocks = keepOut.blocksUnder(minima);
-    CacheKey key = new CacheKey(keepOut.volumes(), terms.hash(), store.localShiftCount());
-    Map<NoticeRef, List<TimeInterval>> known = cachedCrossings.getOrDefault(key, Map.of());
-    Map<NoticeRef, List<TimeInterval>> examined = new HashMap<>();
-    Map<EntityId, AffectedFlight> affected = new LinkedHashMap<>();
-    for (OwnFlight flight : flights) {
-      List<TimeInterval> inPeriod =
-          flight.extents().stream()
-              .flatMap(each -> each.times().widenedBy(1).common(blocks.getFirst().times()).stream())
-              .toList();
-      if (inPeriod.isEmpty()) {
-        continue;
-      }
-      Optional<List<TimeInterval>> crossings =
-          Optional.ofNullable(known.get(flight.notice()))
-              .or(() ->
-                  readVolumes(flight).map(each -> FlightCrossings.find(each, blocks, minima)));
-      crossings.ifPresent(each -> examined.put(flight.notice(), each));
-      // A flight whose volumes cannot be read is not known to be clear.
-      toView(flight, crossings.orElse(inPeriod))
-          .ifPresent(view -> affected.put(flight.notice().entity(), view));
+    Map<NoticeRef, OwnFlight> flights = ownFlights();
+    Map<NoticeRef, List<Extent>> extents = new HashMap<>();
+    flights.forEach((notice, flight) -> extents.put(notice, flight.extents()));
+    CachedCrossings.Query query = crossings.query(extents, terms);
+    Map<String, List<AffectedFlight>> found = new HashMap<>();
+    for (KeepOutObstacle keepOut : keepOuts) {
+      // If several versions of a flight cross the keep-out, the latest describes it.
+      Map<EntityId, AffectedFlight> affected = new HashMap<>();
+      query.crossingsOf(keepOut).entrySet().stream()
+          .sorted(Comparator.comparingLong(each -> each.getKey().version()))
+          .forEachOrdered(each ->
+              toView(Objects.requireNonNull(flights.get(each.getKey())), each.getValue())
+                  .ifPresent(view -> affected.put(each.getKey().entity(), view)));
+      found.put(keepOut.id(), affected.values().stream().sorted(SOONEST_FIRST).toList());
     }
-    cachedCrossings.put(key, examined);
-    return affected.values().stream()
-        .sorted(Comparator.comparing(AffectedFlight::enters).thenComparing(AffectedFlight::name))
-        .toList();
-  }
-
-  private Optional<List<ExactVolume>> readVolumes(OwnFlight flight) {
-    try {
-      return Optional.of(store.ownAirspace(flight.notice()).flown().volumes())
-          .filter(volumes -> !volumes.isEmpty());
-    } catch (IOException _) {
-      return Optional.empty();
-    }
+    return found;
   }
 
   /** Describes the crossings of a flight that still lie ahead, if there are any. */
-  private Optional<AffectedFlight> toView(OwnFlight flight, List<TimeInterval> crossings) {
+  private Optional<AffectedFlight> toView(OwnFlight flight, List<TimeInterval> times) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    List<TimeInterval> ahead = crossings.stream().filter(each -> each.endUs() > nowUs).toList();
+    List<TimeInterval> ahead = times.stream().filter(each -> each.endUs() > nowUs).toList();
     if (ahead.isEmpty()) {
       return Optional.empty();
     }
