@@ -47,7 +47,7 @@ final class WarningItems {
   private static boolean needsRecord(WarningKind kind) {
     return switch (kind) {
       case HANDOVER_PENDING, LINE_CHECK_OVERDUE, PROFILE_EXCEEDED, NOTICES_OUTSIDE -> true;
-      case KEY_REVOKED, KEYS_LOW, TEXTS_LOW, STARTS_LOW -> true;
+      case KEY_REVOKED, KEYS_LOW, TEXTS_LOW, NOTICES_LOW, STARTS_LOW -> true;
       case NOTICE_WITHDRAWN, STATEMENT_REFUSED -> true;
       default -> false;
     };

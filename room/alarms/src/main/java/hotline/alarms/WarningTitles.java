@@ -95,7 +95,7 @@ final class WarningTitles {
       case OWN_KEY_UNKNOWN -> Sentence.of("todo.warning.own-key-unknown");
       case KEY_REVOKED -> Sentence.of("todo.warning.key-revoked", party);
       case PARTY_LEFT -> Sentence.of("todo.warning.party-left");
-      case STARTS_LOW, KEYS_LOW, TEXTS_LOW -> Sentence.of("todo.warning.allowance");
+      case STARTS_LOW, KEYS_LOW, TEXTS_LOW, NOTICES_LOW -> Sentence.of("todo.warning.allowance");
       case STATEMENT_REFUSED -> Sentence.of("todo.warning.refused");
       case NOT_ORDERED -> Sentence.of("todo.warning.not-ordered");
       case SUSPENSION_UNDONE -> Sentence.of("todo.warning.suspension-undone");

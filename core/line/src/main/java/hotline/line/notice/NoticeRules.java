@@ -6,6 +6,7 @@ import hotline.line.agreement.TermsInForce;
 import hotline.line.base.Correction;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.base.RulesVersion;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
 import hotline.line.notice.NoticeEffect.Declared;
@@ -410,6 +411,16 @@ public final class NoticeRules implements Notices {
   @Override
   public Collection<Notice> liveNotices() {
     return Collections.unmodifiableCollection(liveNotices.values());
+  }
+
+  @Override
+  public long quotaUsedPercent(String party, RulesVersion rules) {
+    QuotaUsage usage = quotaUsageByParty.getOrDefault(party, QuotaUsage.NONE);
+    return rules.has(Correction.NOTICE_BYTES)
+        ? 100 * usage.bytes() / LIVE_NOTICE_BYTES_PER_PARTY_MAX
+        : Math.max(
+            100L * usage.noticeCount() / LIVE_NOTICES_MAX,
+            100L * usage.extentCount() / LIVE_EXTENTS_MAX);
   }
 
   @Override

@@ -3,6 +3,7 @@ package hotline.line.notice;
 import hotline.airspace.Extent;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.base.RulesVersion;
 import hotline.record.statement.Mode;
 import java.util.Collection;
 import java.util.List;
@@ -24,6 +25,9 @@ public interface Notices {
    * declared.
    */
   Collection<Notice> liveNotices();
+
+  /** Returns how much of its quota of live notices a party has used, rounded down. */
+  long quotaUsedPercent(String party, RulesVersion rules);
 
   /** Returns a party's most recently ended notices, newest first. */
   List<EndedNotice> recentlyEndedBy(String party, int limit);

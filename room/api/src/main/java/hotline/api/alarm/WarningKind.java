@@ -157,6 +157,7 @@ public enum WarningKind implements WarningId {
   STARTS_LOW("starts-low-*", NODE, STOP_AT_RISK, CAUSE_GONE),
   KEYS_LOW("keys-low", NONE, MAINTENANCE, CAUSE_GONE),
   TEXTS_LOW("texts-low", NONE, MAINTENANCE, CAUSE_GONE),
+  NOTICES_LOW("notices-low", NONE, MAINTENANCE, CAUSE_GONE),
 
   // Statements and flights.
   STATEMENT_REFUSED("refused-*", STATEMENT_KIND, INFORMATION, CAUSE_GONE),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /**
  * Warns a party well before it reaches one of the line's quotas: the number of node starts, the
- * number of keys, or the amount of stored text.
+ * number of keys, the amount of stored text, or the size of its live notices.
  */
 final class QuotaWarnings {
   /**
@@ -28,6 +28,9 @@ final class QuotaWarnings {
 
   /** A warning is raised when a party has this many bytes left in its quota of stored text. */
   private static final long REMAINING_TEXT_BYTES_THRESHOLD = TextBudget.BYTES_PER_PARTY_MAX / 4;
+
+  /** A warning is raised when a party's live notices use this much of their quota. */
+  private static final int USED_NOTICES_PERCENT_THRESHOLD = 50;
 
   private QuotaWarnings() {}
 
@@ -66,6 +69,14 @@ final class QuotaWarnings {
                   "warning.texts-low",
                   100 * Math.max(0, remainingTextBytes) / TextBudget.BYTES_PER_PARTY_MAX,
                   party)));
+    }
+    long usedPercent = state.notices().quotaUsedPercent(party, rules);
+    if (usedPercent >= USED_NOTICES_PERCENT_THRESHOLD) {
+      warnings.add(
+          new Views.Trouble(
+              warningSince,
+              WarningKind.NOTICES_LOW,
+              Sentence.of("warning.notices-low", usedPercent)));
     }
     return warnings;
   }

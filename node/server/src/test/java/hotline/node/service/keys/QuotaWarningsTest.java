@@ -2,11 +2,19 @@ package hotline.node.service.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.airspace.Cells;
+import hotline.airspace.Circle;
+import hotline.airspace.Datum;
+import hotline.airspace.Extent;
+import hotline.airspace.HeightBand;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
 import hotline.api.view.Views;
 import hotline.line.Entry;
 import hotline.line.LineState;
 import hotline.line.Outcome;
 import hotline.line.VerifiedSignature;
+import hotline.line.base.EntityId;
 import hotline.line.base.RulesVersion;
 import hotline.line.body.Body;
 import hotline.line.body.ChainBody;
@@ -15,6 +23,7 @@ import hotline.line.body.IncidentBody;
 import hotline.line.body.KeyBody;
 import hotline.line.body.Kind;
 import hotline.line.body.MessageBody;
+import hotline.line.body.NoticeBody;
 import hotline.line.body.TermsBody;
 import hotline.line.casefile.TextBudget;
 import hotline.line.party.Genesis;
@@ -22,7 +31,9 @@ import hotline.line.party.PartyTerms;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
 import hotline.record.cbor.CborBytes;
+import hotline.record.merkle.Merkle;
 import hotline.record.signature.SigningKey;
+import hotline.record.statement.Basis;
 import hotline.record.statement.Chain;
 import hotline.record.statement.Header;
 import hotline.record.statement.Incarnation;
@@ -32,17 +43,19 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.Statements;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests that a party is warned once it has used three quarters of any of its quotas: the number of
- * node starts, the number of keys, or the bytes of text in the record.
+ * Tests that a party is warned once it has used three quarters of its node starts, keys or bytes of
+ * text, or half of its quota of live notices.
  */
 @GateTest
 class QuotaWarningsTest {
@@ -91,6 +104,40 @@ class QuotaWarningsTest {
     assertThat(before).isLessThan(TextBudget.BYTES_PER_PARTY_MAX * 3 / 4);
     assertThat(state.motionsAndTasks().textBudgetBytesUsed("north"))
         .isGreaterThanOrEqualTo(TextBudget.BYTES_PER_PARTY_MAX * 3 / 4);
+  }
+
+  @Test
+  void halfOfTheNoticeQuotaRaisesWarningUntilFlightsAreEnded() {
+    LineState state = newLineState(RulesVersion.TWO);
+    var circle = new Circle(Position.ofDegrees(47, 8), 150_000_000);
+    Cells cells =
+        Cells.covering(circle, state.terms().orElseThrow().granularity().cellLevelMax(), 32);
+    long hourUs = 3_600_000_000L;
+    List<Extent> extents =
+        LongStream.range(0, 8)
+            .mapToObj(i -> new TimeInterval(i * hourUs, (i + 1) * hourUs))
+            .map(times ->
+                new Extent(cells, new HeightBand(Datum.STANDARD_PRESSURE, 10_000, 11_000), times))
+            .toList();
+    // The specification gives the weight of a notice, and the quota of 40 MiB.
+    long weight = 700 + 8 * (300 + 8L * cells.count());
+    long count = Math.ceilDiv(20L << 20, weight);
+    for (long i = 0; i < count; i++) {
+      assertThat(warningCodes(state)).isEmpty();
+      var flight =
+          new NoticeBody.Declare(
+              entity(i), 1, "transit", extents, Merkle.EMPTY_ROOT, 4, Optional.empty());
+      applyInNewChain(state, "north", "one", flight);
+    }
+    assertThat(warningCodes(state)).containsExactly("notices-low");
+    assertThat(QuotaWarnings.warningsFor(state, "south", Instant.EPOCH)).isEmpty();
+
+    applyInNewChain(state, "north", "one", new NoticeBody.End(entity(0), 1));
+    assertThat(warningCodes(state)).isEmpty();
+  }
+
+  private static EntityId entity(long number) {
+    return new EntityId(ByteBuffer.allocate(EntityId.LENGTH_BYTES).putLong(number + 1).array());
   }
 
   private static List<String> warningCodes(LineState state) {
@@ -155,8 +202,10 @@ class QuotaWarningsTest {
             chain,
             previousStatement == null ? 0 : 1,
             previousStatement == null ? null : previousStatement.id(),
-            null,
-            null,
+            body instanceof NoticeBody
+                ? new Basis(state.appliedEntryCount(), Merkle.EMPTY_ROOT)
+                : null,
+            body instanceof NoticeBody ? state.terms().orElseThrow().hash() : null,
             Mode.LIVE,
             body.kind().code(),
             state.appliedEntryCount());
