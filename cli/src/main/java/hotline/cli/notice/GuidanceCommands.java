@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The {@code hotline notice} commands that show what a flight must avoid, or its pilot be told. */
-abstract class GuidanceCommands extends UndeclaredFlightCommands {
+abstract class GuidanceCommands extends PastFlightCommands {
   @Command(
       footer = "hotline notice obstacles --data north N-M3FKK",
       description = "Lists the keep-outs and blocks that a flight crosses, and what clears each.")

@@ -4,6 +4,7 @@ import hotline.api.alarm.TodoSection;
 import hotline.api.query.FlightAttentionApi;
 import hotline.api.query.FlightAttentionApi.OffPlanFlight;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
+import hotline.api.query.FlightAttentionApi.PastFlight;
 import hotline.api.query.FlightAttentionApi.UndeclaredFlight;
 import hotline.api.query.ItemKind;
 import hotline.api.query.TodoItem;
@@ -12,10 +13,10 @@ import hotline.api.view.BroadViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews.OwnConflict;
 import hotline.text.Sentence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Creates one item for each flight that the conflict check does not cover. */
 final class UncheckedFlightItems {
@@ -34,18 +35,28 @@ final class UncheckedFlightItems {
 
   /**
    * A broad flight is ended only after its blocks, so it is listed as overdue only if that matters.
+   * All past flights share one item, which replaces their own.
    */
   static List<TodoItem> outOfTimeItems(RuleContext context) {
     FlightAttentionApi flights = context.api().flightAttention();
+    List<PastFlight> past = flights.pastFlights();
+    Set<String> pastFlights = past.stream().map(PastFlight::entity).collect(Collectors.toSet());
     List<BroadViews.StateDue> due = flights.broadFlightsDue();
     Set<String> dueFlights =
         due.stream().map(BroadViews.StateDue::entity).collect(Collectors.toSet());
-    return Stream.concat(
-            flights.outOfTimeFlights().stream()
-                .filter(each -> each.urgent() || !dueFlights.contains(each.entity()))
-                .map(UncheckedFlightItems::toItem),
-            due.stream().map(UncheckedFlightItems::toItem))
-        .toList();
+    List<TodoItem> items = new ArrayList<>();
+    flights.outOfTimeFlights().stream()
+        .filter(each -> !pastFlights.contains(each.entity()))
+        .filter(each -> each.urgent() || !dueFlights.contains(each.entity()))
+        .forEach(each -> items.add(toItem(each)));
+    due.stream()
+        .filter(each -> !pastFlights.contains(each.entity()))
+        .forEach(each -> items.add(toItem(each)));
+    if (!past.isEmpty()) {
+      Sentence title = Sentence.of("todo.past-flights", past.size());
+      items.add(TodoItem.of(ItemKind.PAST_FLIGHTS, "past-flights:", past.getFirst(), title));
+    }
+    return items;
   }
 
   static List<TodoItem> ownConflictItems(RuleContext context) {

@@ -82,7 +82,7 @@ final class Routes {
 
   /** The second path segments that are keywords rather than ids. */
   private static final Set<String> RESERVED_PATH_SEGMENTS =
-      Set.of("new", "import", "draft", "flood", "card", "repeat");
+      Set.of("new", "past", "import", "draft", "flood", "card", "repeat");
 
   private static final String JSON_MEDIA_TYPE = "application/json";
 

@@ -104,6 +104,7 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
   }
 
   public final List<OffPlanFlight> offPlanFlights = new CopyOnWriteArrayList<>();
+  public final List<FlightAttentionApi.PastFlight> pastFlights = new CopyOnWriteArrayList<>();
   public final List<OutOfTimeFlight> outOfTimeFlights = new CopyOnWriteArrayList<>();
   public final List<FlightAttentionApi.LateFlight> lateFlights = new CopyOnWriteArrayList<>();
   public final List<FlightAttentionApi.OwnMeeting> ownMeetings = new CopyOnWriteArrayList<>();
@@ -214,6 +215,11 @@ public abstract class FakeTrafficFeatures extends FakeFeatures {
       @Override
       public List<OutOfTimeFlight> outOfTimeFlights() {
         return List.copyOf(outOfTimeFlights);
+      }
+
+      @Override
+      public List<PastFlight> pastFlights() {
+        return List.copyOf(pastFlights);
       }
 
       @Override

@@ -7,10 +7,12 @@ import hotline.api.auth.Role;
 import hotline.api.auth.Visitor;
 import hotline.api.page.Pages;
 import hotline.api.query.CaseworkApi;
+import hotline.api.query.FlightAttentionApi.PastFlight;
 import hotline.api.query.GuidanceApi;
 import hotline.api.view.BoundaryViews;
 import hotline.api.view.FlightViews;
 import hotline.api.view.KeepOutViews;
+import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews.StripState;
 import hotline.api.view.Views;
 import hotline.api.view.traffic.PositionViews;
@@ -57,7 +59,7 @@ class RightsTest {
       officer supervisor: calls calls/*/answer calls/*/decline calls/*/hang-up calls/*/summaries
       supervisor working-group investigator: calls/*/attach
       officer supervisor: notices notices/** strips/* disputes import import/* points points/* stick
-      officer supervisor: plan plan/*/apply plan/*/unable pilot-instructions/confirm conflicts/*/arrangement arrangements/*/*
+      officer supervisor: plan plan/*/apply plan/*/unable past-flights/end pilot-instructions/confirm conflicts/*/arrangement arrangements/*/*
       officer supervisor: third-parties/*/reach relays waiting-items/*/seen
       officer supervisor: watch/*/take watch/*/handover
       officer supervisor administrator: connectors/*/test
@@ -95,6 +97,7 @@ class RightsTest {
           "/watch",
           "/notices/new",
           "/notices/import",
+          "/flights/past",
           "/points",
           "/messages/new",
           "/keep-out",
@@ -169,6 +172,7 @@ class RightsTest {
             null,
             false,
             CaseworkApi.WaitingStep.ANSWER));
+    line.pastFlights.add(new PastFlight("7", "HAWK1", Samples.NOW, NoticeStatus.ACTIVATED, false));
     line.rules = SampleChannel.rulesVersions(2, "");
     line.warnings.add(new Views.Trouble(Samples.NOW, "line-check-south", "Not proven.", true));
     line.warnings.add(

@@ -2,9 +2,11 @@ package hotline.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.api.query.FlightAttentionApi.PastFlight;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.StripViews;
 import hotline.api.view.StripViews.StripState;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,20 @@ class StripPagesTest {
     assertThat(screen.fetchHtml(board))
         .containsSubsequence("Not seen to land", "end-and-release", "name=\"strips\" value=\"2\"")
         .containsSubsequence("End and release", "HAWK1, HAWK2");
+  }
+
+  @Test
+  void pastFlightsAreTickedUnlessTheirAircraftIsUnaccountedFor() {
+    Instant end = Instant.parse("2026-01-05T10:00:00Z");
+    line.pastFlights.add(new PastFlight("a1", "HAWK1", end, NoticeStatus.ACTIVATED, false));
+    line.pastFlights.add(new PastFlight("a2", "HAWK2", end, NoticeStatus.ACTIVATED, true));
+    line.pastFlights.add(new PastFlight("a3", "HAWK3", end, NoticeStatus.CONTINGENT, false));
+
+    assertThat(screen.fetchHtml("/todo")).contains("Past flights not ended", "/flights/past");
+    assertThat(screen.fetchHtml("/flights/past"))
+        .contains("/act/past-flights/end", "value=\"a1\" checked", "value=\"a2\"", "value=\"a3\"")
+        .doesNotContain("value=\"a2\" checked", "value=\"a3\" checked")
+        .containsSubsequence("HAWK2", "not been seen to land", "HAWK3", "off its plan");
   }
 
   @Test

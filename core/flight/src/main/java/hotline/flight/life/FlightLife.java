@@ -116,6 +116,19 @@ public record FlightLife(
     return press instanceof TookOff takeOff && takeOff.isCertain();
   }
 
+  /**
+   * Returns whether a press or a track suggests that the aircraft has left. Unlike the phase, this
+   * does not depend on the flight's route, which may have expired.
+   */
+  public boolean hasSignOfTakeOff() {
+    return seen != null
+        || switch (press) {
+          case null -> false;
+          case FoundReady _, WaitAccepted _, DidNotTakeOff _ -> false;
+          case ReleaseAccepted _, TookOff _, TimeUnknown _, Retracted _ -> true;
+        };
+  }
+
   /** Returns the phase. Evidence that the aircraft has left overrides every earlier press. */
   public FlightPhase phase(FlightEvidence known) {
     boolean isTracked = tracking == Tracking.ON_ROUTE || tracking == Tracking.LANDED;

@@ -93,6 +93,7 @@ import hotline.node.service.traffic.ConformanceService;
 import hotline.node.service.traffic.FlightCoverageService;
 import hotline.node.service.traffic.TrafficRecorder;
 import hotline.node.service.upkeep.NoticeFollowUp;
+import hotline.node.service.upkeep.PastFlights;
 import hotline.node.service.upkeep.PrivateStateService;
 import hotline.node.watch.conformance.FlightPublisher;
 import hotline.node.watch.encounter.EncounterService;
@@ -151,6 +152,7 @@ public final class RequestService implements Closeable {
   final ImportService imports;
   final PointService points;
   private final AreaRenewals areaRenewals;
+  private final PastFlights pastFlights;
   final KeyService keys;
   final PhraseReviews phraseReviews;
   final CaseworkService casework;
@@ -326,6 +328,9 @@ public final class RequestService implements Closeable {
     takeOffReports = new TakeOffReports(context, services.notices, flown, follower, takeOffList);
     termsSheets = new TermsSheetService(context);
     this.undeclaredFlights = undeclaredFlights;
+    pastFlights =
+        new PastFlights(
+            context, settledClock, store, services.notices, services.recordService::sequencerState);
     flightAttention =
         new FlightAttentionService(
             context,
@@ -334,7 +339,8 @@ public final class RequestService implements Closeable {
             new FlightCoverageService(context, store, traffic, watch.positions)::compute,
             new LateFlights(context, store, services.notices, collector, dangers, follower),
             ownMeetings,
-            follower);
+            follower,
+            pastFlights);
     keepOutEffects = new KeepOutEffects(context, store, traffic, flightAttention::flightCoverage);
     health = HealthService.withRecord(context, traffic.feeds());
     imports =
@@ -408,8 +414,10 @@ public final class RequestService implements Closeable {
     }
   }
 
-  public void startRenewingAreas() {
+  /** Starts renewing the imported areas, and ending the flights that were never flown. */
+  public void startFlightUpkeep() {
     areaRenewals.start();
+    pastFlights.start();
   }
 
   /** Admits no further request, and waits a limited time for those that are running. */
@@ -490,6 +498,7 @@ public final class RequestService implements Closeable {
           change.state() == NoticeStatus.ENDED
               ? areaRenewals.changeState(change)
               : takeOffReports.changeState(change);
+      case NoticeRequest.EndPast flights -> pastFlights.end(flights);
       case NoticeRequest.ConfirmInstructions told -> guidance.confirm(told);
       case NoticeRequest.Dispute dispute -> services.notices.dispute(dispute);
       case NoticeRequest.AcknowledgeUndeclared(String id) -> undeclaredFlights.acknowledge(id);
@@ -519,5 +528,6 @@ public final class RequestService implements Closeable {
     takeOffs.close();
     postMonitor.close();
     areaRenewals.close();
+    pastFlights.close();
   }
 }

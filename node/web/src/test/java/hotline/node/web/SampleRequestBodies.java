@@ -49,6 +49,7 @@ final class SampleRequestBodies {
           Map.entry("post-plan-unable", ""),
           Map.entry("post-undeclared-flights-accept", ""),
           Map.entry("post-pilot-instructions-confirm", "{\"ids\": [\"00.2\"]}"),
+          Map.entry("post-past-flights-end", "{\"entities\": [\"00\"]}"),
           Map.entry("post-notices-state", "{\"state\": \"ENDED\"}"),
           Map.entry(
               "post-disputes", "{\"entity\": \"00\", \"ground\": \"OTHER\", \"reason\": \"x\"}"),

@@ -26,6 +26,28 @@ public interface FlightAttentionApi {
   @Query(value = "/out-of-time-flights", summary = "Flights that are activated outside their time")
   List<OutOfTimeFlight> outOfTimeFlights();
 
+  /**
+   * Returns this party's flights that are still live a day after their declared end, and that the
+   * node does not end by itself because they may have flown. The oldest comes first.
+   */
+  @Query(value = "/past-flights", summary = "This party's past flights that an officer must end")
+  List<PastFlight> pastFlights();
+
+  /**
+   * A flight whose declared end was more than a day ago.
+   *
+   * @param name the flight's label, or else its reference
+   * @param watched whether one of its aircraft has neither been seen to land nor been released
+   */
+  record PastFlight(String entity, String name, Instant end, NoticeStatus state, boolean watched) {
+    /**
+     * Returns whether its aircraft is unaccounted for, so that it is ended only if it is chosen.
+     */
+    public boolean needsAttention() {
+      return watched || state == NoticeStatus.NONCONFORMING || state == NoticeStatus.CONTINGENT;
+    }
+  }
+
   /** Returns this party's flights that are flown later or earlier than they are declared. */
   @Query(
       value = "/late-flights",

@@ -257,6 +257,9 @@ public enum ItemKind {
   /** A flight that is activated outside its time. It sounds if other traffic is there soon. */
   OUT_OF_TIME_FLIGHT(
       OutOfTimeFlight.class, PagingTopic.OFF_PLAN, STANDING, MAJOR, UNACCEPTED, CAUSE_GONE),
+  /** This party's past flights that an officer must end. The subject is the oldest of them. */
+  PAST_FLIGHTS(
+      FlightAttentionApi.PastFlight.class, PagingTopic.OTHER, STANDING, MINOR, QUIET, CAUSE_GONE),
   /** Two of this party's flights that a partly applied plan has left in conflict. */
   OWN_CONFLICT(OwnConflict.class, PagingTopic.CONFLICT, DUE, MAJOR, UNACCEPTED, CAUSE_GONE),
 

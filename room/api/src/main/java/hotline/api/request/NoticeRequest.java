@@ -418,6 +418,17 @@ public sealed interface NoticeRequest extends Request {
   }
 
   /**
+   * Ends several of the {@linkplain FlightAttentionApi#pastFlights past flights}. This releases no
+   * aircraft.
+   *
+   * @param entities the ids of the flights; those that are no longer listed are ignored
+   */
+  @Operation(path = "/past-flights/end", summary = "End several past flights", right = Right.SPEAK)
+  record EndPast(List<String> entities) implements NoticeRequest {
+    public static final int FLIGHTS_MAX = 500;
+  }
+
+  /**
    * Declares, amends or ends the flights of selected rows of an imported spreadsheet. Repeating the
    * request declares nothing twice.
    *

@@ -201,6 +201,7 @@ public final class ItemCard {
       case TAKE_OFF_CHECK, TAKE_OFF_WAIT, TAKE_OFF_DUE, MISSED_START, NOT_ACTIVATED ->
           ofSubject(page, item, "takeoff/card", "flight");
       case OUT_OF_TIME_FLIGHT -> ofSubject(page, item, "todo/outOfTime", "flight");
+      case PAST_FLIGHTS -> link(page, page.text("todo.past-flights.why"), "/flights/past");
       case PILOT_INSTRUCTION -> ofSubject(page, item, "todo/pilots", "group");
       case OWN_CONFLICT -> ofSubject(page, item, "todo/ownConflict", "conflict");
       case REPORTED_ALERT, PAST_REPORTED_ALERT, REPORTED_CONTACT_LOST ->

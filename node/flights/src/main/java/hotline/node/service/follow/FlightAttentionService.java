@@ -17,6 +17,7 @@ import hotline.node.service.common.ViewContext;
 import hotline.node.service.flown.NextTakeOffs;
 import hotline.node.service.flown.OwnMeetings;
 import hotline.node.service.notice.UndeclaredFlights;
+import hotline.node.service.upkeep.PastFlights;
 import hotline.record.statement.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -41,6 +42,7 @@ public final class FlightAttentionService implements FlightAttentionApi {
   private final LateFlights lateFlights;
   private final FlightFollower follower;
   private final OwnMeetings ownMeetings;
+  private final PastFlights pastFlights;
   private final NextTakeOffs nextTakeOffs;
   private final Supplier<FlightCoverage> coverage;
 
@@ -51,7 +53,9 @@ public final class FlightAttentionService implements FlightAttentionApi {
       Supplier<FlightCoverage> coverage,
       LateFlights lateFlights,
       OwnMeetings ownMeetings,
-      FlightFollower follower) {
+      FlightFollower follower,
+      PastFlights pastFlights) {
+    this.pastFlights = pastFlights;
     this.follower = follower;
     this.ownMeetings = ownMeetings;
     this.lateFlights = lateFlights;
@@ -80,6 +84,11 @@ public final class FlightAttentionService implements FlightAttentionApi {
   @Override
   public List<OutOfTimeFlight> outOfTimeFlights() {
     return untimelyFlights.list();
+  }
+
+  @Override
+  public List<PastFlight> pastFlights() {
+    return pastFlights.list();
   }
 
   @Override

@@ -173,6 +173,11 @@ public final class FlightLives {
         + context.terms().filter(_ -> isBand).map(it -> it.separation().bufferTimeUs()).orElse(0L);
   }
 
+  /** Returns whether an aircraft of a flight has left, and has neither landed nor been released. */
+  public boolean isAircraftWatched(EntityId flight) {
+    return aircraftOf(flight) == Aircraft.FLYING;
+  }
+
   private Aircraft aircraftOf(EntityId flight) {
     Strips strips = traffic.get().flights().strips();
     AircraftIndex known = aircraft;

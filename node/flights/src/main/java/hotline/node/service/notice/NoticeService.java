@@ -128,10 +128,7 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     return findLiveNotice(idOrReference)
         .map(each -> toView(each, terms, now))
         .or(() ->
-            endedNotices().stream()
-                .filter(each -> matchesIdOrReference(each.entity(), idOrReference))
-                .findFirst()
-                .flatMap(each -> endedNoticeView(each, terms, now)));
+            findEndedNotice(idOrReference).flatMap(each -> endedNoticeView(each, terms, now)));
   }
 
   @Override
@@ -192,6 +189,16 @@ public final class NoticeService implements LineQueries.NoticeQueries {
             .toList());
   }
 
+  /** Finds any retained notice by its ID, or one of the listed ones by its short reference. */
+  private Optional<EndedNotice> findEndedNotice(String idOrReference) {
+    Optional<EntityId> id = parseEntityId(idOrReference);
+    return id.isPresent()
+        ? context.read(state -> state.notices().findEnded(id.get()))
+        : endedNotices().stream()
+            .filter(each -> matchesIdOrReference(each.entity(), idOrReference))
+            .findFirst();
+  }
+
   /** Finds a notice that has not ended, by its ID or short reference. */
   public Optional<Notice> findLiveNotice(String idOrReference) {
     return context.read(state ->
@@ -248,10 +255,8 @@ public final class NoticeService implements LineQueries.NoticeQueries {
     return findLiveNotice(idOrReference)
         .map(Notice::versionRef)
         .or(() ->
-            endedNotices().stream()
-                .filter(each -> matchesIdOrReference(each.entity(), idOrReference))
-                .map(each -> new NoticeRef(each.entity(), each.version()))
-                .findFirst());
+            findEndedNotice(idOrReference)
+                .map(each -> new NoticeRef(each.entity(), each.version())));
   }
 
   public Reply changeState(NoticeRequest.ChangeState request) {

@@ -172,12 +172,16 @@ public final class PrivateStoreUpkeep implements Closeable {
                     && state.notices().findEnded(flight).isEmpty()));
   }
 
-  /** Returns whether a flight may be flown, even if it is as late as can be measured. */
+  /**
+   * Returns whether a flight may be flown, even if it is as late as can be measured. One that may
+   * have taken off without an activation counts until it is ended, as an activated one does.
+   */
   private boolean mayBeFlown(EntityId flight) {
     Instant passed = settledClock.instant().minus(FlightDelay.DELAY_MAX_US, ChronoUnit.MICROS);
+    boolean mayHaveLeft = store.lives().of(flight).hasSignOfTakeOff();
     return context
         .read(state -> state.notices().findLive(flight))
-        .filter(notice -> LostVolumes.mayBeFlown(notice, passed))
+        .filter(notice -> mayHaveLeft || LostVolumes.mayBeFlown(notice, passed))
         .isPresent();
   }
 

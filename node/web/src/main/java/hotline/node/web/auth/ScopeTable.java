@@ -29,7 +29,7 @@ final class ScopeTable {
       /notices /notices/* /notices/*/moves /notices/*/flown-by /conflicts /disclosures /plan /locks
       /out-of-time-flights /late-flights /flight-coverage /own-conflicts /progress /notices/*/obstacles
       /followed-flights /take-offs /notices/*/take-off /notices/*/take-off-time /conflicts/*/arrangement
-      /notices/*/private-state
+      /notices/*/private-state /past-flights
       /pilot-instructions /disclosures/totals /disclosures/gap
       /notices/*/disclosures /notices/*/exact /notices/*/levels
       /off-plan-flights /own-meetings /undeclared-flights /spreadsheet/template /spreadsheet/days/*
@@ -56,7 +56,7 @@ final class ScopeTable {
       /notices /notices/draft /notices/check /notices/*/shift /notices/*/state /notices/*/lock
       /notices/batch /notices/*/flown-by /notices/*/find-shift /notices/*/find-moves /notices/*/exact
       /notices/*/retime /notices/*/meeting /notices/*/ready /notices/*/take-off /notices/scramble
-      /import /import/review /import/declare
+      /import /import/review /import/declare /past-flights/end
       /notices/*/reschedule /notices/*/take-off-time /notices/*/change /notices/*/private-state
       """;
 
