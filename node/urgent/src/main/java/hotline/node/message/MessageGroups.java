@@ -165,7 +165,7 @@ public final class MessageGroups {
     long arrivalUs =
         sources
             .findArrival(message.id())
-            .map(UrgentLane.ArrivedStatement::at)
+            .map(UrgentLane.Arrival::at)
             .or(() -> sources.facts().messages().receivedAt(message.id()))
             .map(Micros::fromInstant)
             .orElse(message.party().equals(sources.party()) ? message.signedAtUs() : 0);

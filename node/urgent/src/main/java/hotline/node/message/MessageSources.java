@@ -87,12 +87,15 @@ public record MessageSources(
   Optional<Statement> findInLane(StatementId id) {
     return lane.findOwnStatement(id)
         .filter(this::wasSigned)
-        .or(() -> findArrival(id).map(UrgentLane.ArrivedStatement::statement));
+        .or(() ->
+            lane.findReceived(id)
+                .filter(each -> hasPassed(each.at()))
+                .map(UrgentLane.ArrivedStatement::statement));
   }
 
-  /** Returns another party's urgent statement, with the time of its arrival. */
-  Optional<UrgentLane.ArrivedStatement> findArrival(StatementId id) {
-    return lane.findReceived(id).filter(each -> hasPassed(each.at()));
+  /** Returns when and how another party's urgent statement arrived. */
+  Optional<UrgentLane.Arrival> findArrival(StatementId id) {
+    return lane.findArrival(id).filter(each -> hasPassed(each.at()));
   }
 
   /** Returns the urgent receipts and answers for a message, oldest first. */

@@ -192,7 +192,7 @@ public final class MessageViewBuilder {
     Long index = message.index();
     return sources
         .findArrival(message.id())
-        .map(UrgentLane.ArrivedStatement::late)
+        .map(UrgentLane.Arrival::late)
         .or(() -> sources.ledgerSummary().find(message.id()).map(LedgerMessage::late))
         .orElseGet(() ->
             LateRule.isTooOldForAlarm(

@@ -163,6 +163,9 @@ public final class UrgentLane implements Closeable {
   public record ArrivedStatement(
       Statement statement, Body body, Instant at, boolean late, boolean byRecord) {}
 
+  /** When and how a statement arrived. The components are those of {@link ArrivedStatement}. */
+  public record Arrival(Instant at, boolean late, boolean byRecord) {}
+
   private final Identity identity;
   private final LaneContext context;
   private final InstantSource clock;
@@ -562,6 +565,11 @@ public final class UrgentLane implements Closeable {
   /** Returns the received statement with the given ID, if any. */
   public Optional<ArrivedStatement> findReceived(StatementId id) {
     return store.findReceived(id).flatMap(UrgentStore.ReceivedStatement::toArrivedStatement);
+  }
+
+  /** Returns the arrival of a received statement, without the cost of decoding its body. */
+  public Optional<Arrival> findArrival(StatementId id) {
+    return store.findReceived(id).map(each -> new Arrival(each.at(), each.late(), each.byRecord()));
   }
 
   /** Returns whether a sent or received statement is still in memory. */
