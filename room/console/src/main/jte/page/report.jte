@@ -16,6 +16,7 @@
       @if(page.offers(Right.SPEAK) && !report.flights().isEmpty())
         <a class="btn" href="/report/repeat?day=${report.day()}">${page.text("report.repeat.title")}</a>
       @endif
+      <a href="/flights/past">${page.text("flights.past.title")}</a>
     @endif
   </div>
   @if(report != null)

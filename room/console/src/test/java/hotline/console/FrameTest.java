@@ -48,7 +48,7 @@ class FrameTest {
       reachable.addAll(linksOf(tab, "subnav"));
     }
     reachable.addAll(findAll("href=\"(/terms/draft)", screen.fetchHtml("/terms")));
-    reachable.addAll(findAll("href=\"(/report/repeat)", screen.fetchHtml("/report")));
+    reachable.addAll(findAll("href=\"(/report/repeat|/flights/past)", screen.fetchHtml("/report")));
     Path templates = ProjectRoot.resolve("room/console/src/main/jte/page");
     try (Stream<Path> files = Files.walk(templates)) {
       assertThat(

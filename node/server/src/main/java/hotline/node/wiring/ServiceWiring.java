@@ -335,7 +335,7 @@ final class ServiceWiring implements Closeable {
     context.host().ifPresent(hosting -> hosting.startPeerSync(context.sender()::wake));
     writePublicVerificationFiles();
     storeUpkeep.start();
-    requestService.startRenewingAreas();
+    requestService.startFlightUpkeep();
   }
 
   /** Starts what the current feeds require, at the start and whenever their settings change. */

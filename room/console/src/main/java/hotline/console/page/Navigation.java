@@ -59,7 +59,6 @@ public final class Navigation {
               new Entry("/plan", "menu.plan"),
               new Entry("/notices/new", "flights.new", Right.SPEAK),
               new Entry("/notices/import", "notices.import.title", Right.SPEAK),
-              new Entry("/flights/past", "flights.past.title"),
               new Entry("/points", "points.title"),
               new Entry("/report", "report.title")),
           new Tab(
