@@ -26,6 +26,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -147,6 +148,8 @@ class PastFlightsTest {
     try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, List.of())) {
       int _ = database.executeUpdate("DELETE FROM own_volume");
     }
+    // The node would otherwise recover the volumes.
+    Files.deleteIfExists(file.resolveSibling(".private.db.copy"));
     var _ = line.start(SOUTH);
 
     restartSouthAt(HOUR.plus(ofDays(2)));
