@@ -57,9 +57,11 @@ public final class Assets {
   private static final String OPENLAYERS_RESOURCE_PATH =
       "/META-INF/resources/webjars/ol/10.7.0/dist/ol.js";
 
-  private final Map<String, String> pathsByName = new HashMap<>();
-  private final Map<String, Pages.Response> responsesByPath = new HashMap<>();
+  /** The program's own files, once they have been read. All consoles of a process share them. */
+  private static @Nullable Assets shipped;
 
+  private final Map<String, String> pathsByName;
+  private final Map<String, Pages.Response> responsesByPath;
   private final ScriptModules modules;
   private final Backdrop backdrop;
 
@@ -69,11 +71,17 @@ public final class Assets {
 
   /** Creates the assets of a node whose party may have its own base map. */
   public Assets(@Nullable BaseMap baseMap) {
-    this(baseMap, Assets::readResource);
+    Assets files = readShippedOnce();
+    pathsByName = files.pathsByName;
+    responsesByPath = files.responsesByPath;
+    modules = files.modules;
+    backdrop = new Backdrop(baseMap);
   }
 
   /** Creates the assets from a reader, which throws {@link UncheckedIOException} if it fails. */
   Assets(@Nullable BaseMap baseMap, Function<String, byte[]> reader) {
+    pathsByName = new HashMap<>();
+    responsesByPath = new HashMap<>();
     backdrop = new Backdrop(baseMap);
     modules = new ScriptModules(reader);
     for (String name : INDEPENDENT_NAMES) {
@@ -92,6 +100,13 @@ public final class Assets {
     SEPARATE_CODE_NAMES.forEach(name -> code.put(name, reader.apply(name)));
     String digest = shortDigest(code.values());
     code.forEach((name, bytes) -> add(name, bytes, digest));
+  }
+
+  private static synchronized Assets readShippedOnce() {
+    if (shipped == null) {
+      shipped = new Assets(null, Assets::readResource);
+    }
+    return shipped;
   }
 
   private void add(String name, byte[] bytes, String digest) {
