@@ -198,6 +198,7 @@ class AreaRenewalTest {
         NodeDatabase.open(privateDatabase(), NodeDatabase.Opener.FILE_OPENER, List.of())) {
       int _ = database.executeUpdate("DROP TABLE area_period");
     }
+    SqliteDamage.deleteRecoveryCopy(privateDatabase());
     var _ = line.start(SOUTH);
     line.runFor(Duration.ofSeconds(25));
     assertThat(warning("areas-without-end").orElseThrow().sentence().toString())

@@ -47,7 +47,8 @@ class ScopedTokenWebTest {
           "",
           TokenScope.DECLARE,
           "/notices(/batch|/draft|/check|/scramble|/./(shift|exact|retime|meeting|ready|take-off|state|lock|flown-by|find-shift|find-moves))?"
-              + "|/import(/review|/declare)?|/notices/./(reschedule|take-off-time|change|private-state)",
+              + "|/import(/review|/declare)?|/notices/./(reschedule|take-off-time|change|private-state)"
+              + "|/past-flights/end",
           TokenScope.URGENT,
           "/stop|/keep-out|/messages/./details",
           TokenScope.ADMINISTER,
