@@ -7,6 +7,7 @@ import hotline.cli.setup.PartyFolder;
 import hotline.node.config.NodeConfigFile;
 import hotline.node.wiring.Node;
 import hotline.testkit.FreePort;
+import hotline.testkit.PreciseRoutes;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -69,6 +70,8 @@ public final class TwoPartyLine implements AutoCloseable {
         southFlags,
         "--out",
         scratchFile("south"));
+    PreciseRoutes.setIn(northData);
+    PreciseRoutes.setIn(southData);
     runSuccessfully("party add --data", northData, scratchFile("south"));
     runSuccessfully("party add --data", southData, scratchFile("north"));
     runSuccessfully(

@@ -155,7 +155,7 @@ public record ChangeOfPlan(
       // A late aircraft can reach the new level while it is still on a leg that has the old one.
       boolean hasLevel =
           PlannedHeights.of(each).including(level, 0).equals(PlannedHeights.of(each));
-      long endUs = climb.arrivalUs() + (hasLevel ? 0 : 2 * next.assumptions().timeMarginUs());
+      long endUs = climb.arrivalUs() + (hasLevel ? 0 : 2 * next.marginAtUs(climb.arrivalUs()));
       blocks.add(
           block(
               each.volume().footprint(),

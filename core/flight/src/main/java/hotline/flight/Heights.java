@@ -64,6 +64,11 @@ public record Heights(Datum datum, long floor, long ceiling) {
     return new Heights(datum, floor + change, ceiling + change);
   }
 
+  /** Returns these heights with a tolerance above and below. A negative one narrows them. */
+  Heights widenedBy(long feet) {
+    return new Heights(datum, raised(-feet).floor, raised(feet).ceiling);
+  }
+
   /** Returns the smallest valid band that contains these heights, as far as the datum reaches. */
   HeightBand toBand() {
     long low = Math.clamp(floor, datum.least(), datum.most() - 1);

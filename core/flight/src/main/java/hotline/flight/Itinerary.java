@@ -139,7 +139,7 @@ public final class Itinerary {
       Volume volume = each.level().volume();
       Sortie.Leg leg = legs.get(each.leg());
       if (leg.isStay() && !leg.isOnGround()) {
-        long exitUs = volume.times().endUs() - sortie.assumptions().timeMarginUs();
+        long exitUs = volume.times().endUs() - sortie.marginAtEndUs(each.leg());
         stays.add(new Stay(each.leg(), volume.footprint(), exitUs));
       } else if (volume.footprint() instanceof Circle) {
         areas.add(volume);

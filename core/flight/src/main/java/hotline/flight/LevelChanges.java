@@ -17,7 +17,8 @@ import java.util.function.ToLongFunction;
  * or a landing, the pilot instead arrives at its level, and begins no earlier than a minute before
  * the slowest rate requires it. Any faster rate is allowed, so the piece of a leg in which the
  * aircraft may be changing its level becomes a block that spans both levels. Where a leg is too
- * short, the change extends into the neighbouring legs.
+ * short, the change extends into the neighbouring legs, but never into or beyond a stop on the
+ * ground.
  */
 final class LevelChanges {
   /** How early or late a pilot may begin a climb or a descent. */
@@ -138,12 +139,12 @@ final class LevelChanges {
 
   /** Returns whether a change may be under way at some time of a period. */
   boolean isUnderWay(int change, long fromUs, long untilUs) {
-    long marginUs = sortie.assumptions().timeMarginUs();
+    int leg = legs.get(change).isOnGround() ? change + 1 : change;
     return windows().stream()
         .anyMatch(each ->
             each.index() == change
-                && each.startUs() - marginUs < untilUs
-                && fromUs < each.endUs() + marginUs);
+                && each.startUs() - sortie.marginUs(leg, each.startUs()) < untilUs
+                && fromUs < each.endUs() + sortie.marginUs(leg, each.endUs()));
   }
 
   List<Part> parts() {
@@ -190,17 +191,26 @@ final class LevelChanges {
     };
   }
 
-  private static List<Window> openDuring(Piece piece, List<Window> windows) {
+  private List<Window> openDuring(Piece piece, List<Window> windows) {
     return windows.stream()
         .filter(each -> each.startUs() < piece.endUs() && piece.startUs() < each.endUs())
+        .filter(each -> sortie.assumptions().tolerances() == null || canExtendTo(each, piece.leg()))
         .toList();
+  }
+
+  /** Returns whether a change and a leg belong to the same flight from a take-off to a landing. */
+  private boolean canExtendTo(Window window, int leg) {
+    int change = window.index();
+    return (leg <= change ? legs.subList(leg, change + 1) : legs.subList(change + 1, leg + 1))
+        .stream().noneMatch(Leg::isOnGround);
   }
 
   /** Returns the part of a stay in which a change may be under way. */
   private TimeInterval timesInStay(Piece stay, Window window) {
-    return new TimeInterval(
-            Math.max(window.startUs(), stay.startUs()), Math.min(window.endUs(), stay.endUs()))
-        .widenedBy(sortie.assumptions().timeMarginUs());
+    return sortie.withMargin(
+        stay.leg(),
+        Math.max(window.startUs(), stay.startUs()),
+        Math.min(window.endUs(), stay.endUs()));
   }
 
   private Part blockOf(Piece piece, List<Window> open, TimeInterval times) {

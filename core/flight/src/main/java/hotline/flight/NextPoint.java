@@ -52,7 +52,7 @@ record NextPoint(
             leg.place(),
             knotsOf(from, leg.place(), leg.endUs() - leg.startUs()),
             halfWidthMm(ahead, leg.place()),
-            Math.min(marginMaxUs, sortie.assumptions().timeMarginUs()),
+            Math.min(marginMaxUs, sortie.marginAtEndUs(i)),
             leg.startUs(),
             leg.endUs(),
             sortie.legs().stream().skip(i + 1L).allMatch(Sortie.Leg::isStay));

@@ -43,28 +43,21 @@ public record Sortie(
    * What applies to the whole sortie.
    *
    * @param slowestFeetPerMinute the lower of the two rates
-   * @param timeMarginUs how early or late the aircraft may be
+   * @param timeMarginUs how early or late the aircraft may be at a take-off; see {@link
+   *     Sortie#marginUs} for the rest of the flight
    * @param hasOneBand whether all its blocks have the same levels, if the sortie is declared broad
    * @param rates null if release 0.9.0 stored the sortie. Its volumes are then computed as they
    *     were, with one rate, and with a volume for each stop on the ground
+   * @param tolerances null if a release up to 0.11.0 stored the sortie. Its margin is then
+   *     constant, and a change of level can extend into a stop on the ground, as it did
    */
   public record Assumptions(
       long slowestFeetPerMinute,
       long timeMarginUs,
       long datumMarginFeet,
       boolean hasOneBand,
-      @Nullable Rates rates) {
-    /** Creates assumptions with one rate for climbs and descents. */
-    public Assumptions(
-        long feetPerMinute, long timeMarginUs, long datumMarginFeet, boolean hasOneBand) {
-      this(
-          feetPerMinute,
-          timeMarginUs,
-          datumMarginFeet,
-          hasOneBand,
-          new Rates(feetPerMinute, feetPerMinute));
-    }
-  }
+      @Nullable Rates rates,
+      @Nullable Tolerances tolerances) {}
 
   /** The slowest rates at which the aircraft climbs and descends. */
   public record Rates(long climbFeetPerMinute, long descentFeetPerMinute) {}
@@ -83,10 +76,17 @@ public record Sortie(
     PRESSURE,
     /** At least one height above sea level, the ground or the ellipsoid. */
     ALTITUDE,
+    /** One height above sea level or the ground, whose volumes have the vertical tolerance. */
+    TOLERANT_ALTITUDE,
     /** A band that begins at the surface. */
     FROM_SURFACE,
     /** The aircraft is on the ground. A take-off or a landing is such a leg without duration. */
-    GROUND
+    GROUND;
+
+    /** Returns whether a level of this kind is an altitude, with or without a tolerance. */
+    public boolean isAltitude() {
+      return this == ALTITUDE || this == TOLERANT_ALTITUDE;
+    }
   }
 
   /**
@@ -161,7 +161,8 @@ public record Sortie(
             assumptions.timeMarginUs(),
             assumptions.datumMarginFeet(),
             assumptions.hasOneBand(),
-            rates);
+            rates,
+            assumptions.tolerances());
     return new Sortie(text, origin, next, legs, pieces, changes, movedStays);
   }
 
@@ -175,6 +176,56 @@ public record Sortie(
 
   public long endUs() {
     return legs.getLast().endUs();
+  }
+
+  /**
+   * Returns how early or late the aircraft may be at a planned time of a leg. The margin grows on
+   * the straight legs, and begins again at each take-off. A stop has the margin of its landing.
+   */
+  public long marginUs(int leg, long plannedUs) {
+    int first = leg;
+    while (first > 0 && !legs.get(first - 1).isOnGround()) {
+      first--;
+    }
+    long flownUs = 0;
+    for (int i = first; i < legs.size() && !legs.get(i).isOnGround(); i++) {
+      Leg each = legs.get(i);
+      flownUs +=
+          each.isStay ? 0 : Math.clamp(plannedUs - each.startUs, 0, each.endUs - each.startUs);
+    }
+    return new Tolerances.Margin(assumptions.timeMarginUs, tolerances().margin().percent())
+        .afterUs(flownUs);
+  }
+
+  /** Returns the margin at the end of a leg, which is its largest. */
+  public long marginAtEndUs(int leg) {
+    return marginUs(leg, legs.get(leg).endUs);
+  }
+
+  /** Returns the largest margin of the pieces in which the aircraft may be at a real time. */
+  public long marginAtUs(long us) {
+    return pieces.stream()
+        .filter(each -> each.level.volume().times().startUs() <= us)
+        .filter(each -> us <= each.level.volume().times().endUs())
+        .mapToLong(each -> marginUs(each.leg, each.endUs))
+        .max()
+        .orElse(assumptions.timeMarginUs);
+  }
+
+  /** Returns the real times at which the aircraft may fly a planned period of a leg. */
+  public TimeInterval withMargin(int leg, long startUs, long endUs) {
+    return new TimeInterval(
+        Math.max(0, startUs - marginUs(leg, startUs)),
+        Math.min(TimeInterval.MAX_US, endUs + marginUs(leg, endUs)));
+  }
+
+  /** Returns how far the volumes of a leg reach above and below its entered height. */
+  public long verticalFeet(Leg leg) {
+    return leg.reference == Reference.TOLERANT_ALTITUDE ? tolerances().verticalFeet() : 0;
+  }
+
+  private Tolerances tolerances() {
+    return Objects.requireNonNullElse(assumptions.tolerances, Tolerances.NONE);
   }
 
   /** Returns the volumes that contain the aircraft, in the order of flight. */
@@ -347,7 +398,7 @@ public record Sortie(
 
   /** Returns whether a leg is in the air, and may still be flown at the given time or later. */
   boolean isMovable(Leg leg, long fromUs) {
-    return !leg.isOnGround() && leg.endUs() + assumptions.timeMarginUs() >= fromUs;
+    return !leg.isOnGround() && leg.endUs() + marginAtEndUs(legs.indexOf(leg)) >= fromUs;
   }
 
   /** Returns no position, because the route may be secret. */

@@ -76,14 +76,8 @@ public final class SortieBuilder {
     }
   }
 
-  /**
-   * What the officer has chosen for the whole sortie.
-   *
-   * @param widthMm the width within which the aircraft may leave the centre line, or 0
-   * @param timeMarginUs how early or late it may be, if that exceeds the buffer of the terms
-   */
-  public record Options(
-      long slowestFeetPerMinute, long widthMm, long timeMarginUs, boolean hasOneBand) {}
+  /** What applies to the whole sortie. The buffers of the terms are the least tolerances. */
+  public record Options(long slowestFeetPerMinute, Tolerances tolerances, boolean hasOneBand) {}
 
   /**
    * A leg with what the changes of level around it need.
@@ -127,9 +121,10 @@ public final class SortieBuilder {
     position = origin;
     timeUs = startUs;
     SeparationTerms separation = terms.separation();
-    marginUs = Math.max(separation.bufferTimeUs(), options.timeMarginUs());
+    marginUs = Math.max(separation.bufferTimeUs(), options.tolerances().margin().takeOffUs());
     halfWidthMm =
-        Math.max(options.widthMm() / 2, separation.bufferHorizontalMm()) + INTERPOLATION_MARGIN_MM;
+        Math.max(options.tolerances().widthMm() / 2, separation.bufferHorizontalMm())
+            + INTERPOLATION_MARGIN_MM;
   }
 
   /** Returns the time that a distance takes, in whole seconds. */
@@ -199,11 +194,11 @@ public final class SortieBuilder {
     Footprint field = BandReader.around(position);
     Optional<Heights> known =
         elevation != null
-            ? Optional.of(heightsOf(Level.of(elevation), field))
-            : Typed.of(() -> heightsOf(new Level("GND", "1 ft AGL"), field))
+            ? Optional.of(convert(Level.of(elevation), field))
+            : Typed.of(() -> convert(new Level("GND", "1 ft AGL"), field))
                 .asOptional()
-                .or(() -> airportLevel().map(level -> heightsOf(level, field)));
-    Heights heights = known.orElseGet(() -> heightsOf(ANY_ELEVATION, field));
+                .or(() -> airportLevel().map(level -> convert(level, field)));
+    Heights heights = known.orElseGet(() -> convert(ANY_ELEVATION, field));
     var leg = new Leg(row, true, position, Reference.GROUND, timeUs, timeUs + durationUs, 0);
     entries.add(new Entry(leg, 0, 0, known.isPresent(), List.of(), _ -> heights));
     if (durationUs > 0) {
@@ -241,35 +236,39 @@ public final class SortieBuilder {
     for (int i = 1; i < entries.size(); i++) {
       changes.add(changeInto(i));
     }
-    return new Sortie(
-        text,
-        origin,
+    long rate = options.slowestFeetPerMinute();
+    var assumptions =
         new Sortie.Assumptions(
-            options.slowestFeetPerMinute(),
+            rate,
             marginUs,
             terms.separation().datumMarginFt(),
-            options.hasOneBand()),
-        entries.stream().map(Entry::leg).toList(),
-        pieces.stream().map(this::withEntryAndExit).toList(),
-        changes);
+            options.hasOneBand(),
+            new Sortie.Rates(rate, rate),
+            options.tolerances());
+    List<Leg> legs = entries.stream().map(Entry::leg).toList();
+    var punctual = new Sortie(text, origin, assumptions, legs, pieces, changes);
+    long marginsUs = marginUs + punctual.marginAtEndUs(legs.size() - 1);
+    requireAllowedDuration(0, marginsUs);
+    List<Piece> widened = pieces.stream().map(each -> widen(each, punctual)).toList();
+    return new Sortie(text, origin, assumptions, legs, widened, changes);
   }
 
-  /** Lengthens a stay by the time in which the aircraft enters and leaves it at its edge. */
-  private Piece withEntryAndExit(Piece piece) {
-    Entry entry = entries.get(piece.leg());
-    if (entry.radiusMm() == 0) {
-      return piece;
-    }
+  /**
+   * Gives a piece its margin of time. A stay is also lengthened by the time in which the aircraft
+   * enters and leaves it at its edge.
+   */
+  private Piece widen(Piece piece, Sortie punctual) {
     long entryUs = crossingUs(piece.leg(), -1);
     long exitUs = crossingUs(piece.leg(), 1);
     Volume volume = piece.level().volume();
-    var times =
-        new TimeInterval(volume.times().startUs() - entryUs, volume.times().endUs() + exitUs);
+    TimeInterval times =
+        punctual.withMargin(piece.leg(), piece.startUs() - entryUs, piece.endUs() + exitUs);
     return new Piece(
         piece.leg(),
         piece.startUs(),
         piece.endUs(),
-        new ExactVolume(new Volume(volume.footprint(), volume.heights(), times), null));
+        new ExactVolume(
+            new Volume(volume.footprint(), volume.heights(), times), piece.level().path()));
   }
 
   /**
@@ -339,7 +338,7 @@ public final class SortieBuilder {
   }
 
   private void addBlock(int leg, Footprint footprint, Heights heights, long startUs, long endUs) {
-    var times = new TimeInterval(startUs, endUs).widenedBy(marginUs);
+    var times = new TimeInterval(startUs, endUs);
     add(
         new Piece(
             leg,
@@ -354,16 +353,13 @@ public final class SortieBuilder {
    */
   private ExactVolume volumeAlong(Footprint footprint, Level level, Position end, long endUs) {
     Heights heights = heightsOf(level, footprint);
-    TimeInterval times = new TimeInterval(timeUs, endUs).widenedBy(marginUs);
-    if (heights.floor() != heights.ceiling() || options.widthMm() > 0) {
+    TimeInterval times = new TimeInterval(timeUs, endUs);
+    if (heights.floor() != heights.ceiling() || options.tolerances().widthMm() > 0) {
       return new ExactVolume(new Volume(footprint, heights.toBand(), times), null);
     }
     long bufferFeet = terms.separation().bufferVerticalFt();
     return new ExactVolume(
-        new Volume(
-            footprint,
-            heights.raised(-bufferFeet).including(heights.raised(bufferFeet), 0).toBand(),
-            times),
+        new Volume(footprint, heights.widenedBy(bufferFeet).toBand(), times),
         new FlightPath(
             List.of(
                 new PathPoint(timeUs, position, heights.floor()),
@@ -371,7 +367,15 @@ public final class SortieBuilder {
             heights.datum()));
   }
 
+  /** Returns the heights at which an aircraft may be while it keeps a level. */
   private Heights heightsOf(Level level, Footprint footprint) {
+    Heights heights = convert(level, footprint);
+    return referenceOf(level) == Reference.TOLERANT_ALTITUDE
+        ? heights.widenedBy(options.tolerances().verticalFeet())
+        : heights;
+  }
+
+  private Heights convert(Level level, Footprint footprint) {
     if (!level.isSingle()) {
       return Heights.of(bands.read(level.floor(), level.ceiling(), footprint).band());
     }
@@ -387,6 +391,11 @@ public final class SortieBuilder {
   private Reference referenceOf(Level level) {
     if (TypedHeight.isSurface(level.floor())) {
       return Reference.FROM_SURFACE;
+    }
+    if (level.isSingle()
+        && !BandReader.isExact(level.floor())
+        && options.tolerances().verticalFeet() > 0) {
+      return Reference.TOLERANT_ALTITUDE;
     }
     return Stream.of(level.floor(), level.ceiling())
             .allMatch(each ->
@@ -404,8 +413,12 @@ public final class SortieBuilder {
   }
 
   private void requireAllowedDuration(long furtherUs) {
+    requireAllowedDuration(furtherUs, 2 * marginUs);
+  }
+
+  private void requireAllowedDuration(long furtherUs, long marginsUs) {
     long startUs = entries.isEmpty() ? timeUs : entries.getFirst().leg().startUs();
-    long allowedUs = terms.limits().noticeDurationUs() - 2 * marginUs;
+    long allowedUs = terms.limits().noticeDurationUs() - marginsUs;
     if (timeUs - startUs + furtherUs > allowedUs) {
       throw new BadInput(
           "notice.route.too-long",

@@ -3,6 +3,7 @@ package hotline.flight;
 import hotline.airspace.Circle;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
+import hotline.airspace.Volume;
 import hotline.airspace.typed.EarthSurface;
 import hotline.flight.Sortie.Leg;
 import hotline.flight.Sortie.Piece;
@@ -40,7 +41,10 @@ public final class SortiePerformance implements Performance {
 
   private final @Nullable EarthSurface earth;
   private final long agreedUs;
+
+  /** The largest margin of time that the sortie has anywhere. */
   private final long marginUs;
+
   private final int stepCount;
 
   /** The declared rates, in feet for each step. */
@@ -54,7 +58,11 @@ public final class SortiePerformance implements Performance {
     this.volumes = volumes;
     this.earth = earth;
     this.agreedUs = agreedUs;
-    marginUs = sortie.assumptions().timeMarginUs();
+    marginUs =
+        IntStream.range(0, sortie.legs().size())
+            .mapToLong(sortie::marginAtEndUs)
+            .max()
+            .orElseThrow();
     stepCount = Math.toIntExact(Math.ceilDiv(sortie.endUs() - sortie.startUs(), STEP_US) + 1);
     climbFeet = sortie.rates().climbFeetPerMinute() / STEPS_PER_MINUTE;
     descentFeet = sortie.rates().descentFeetPerMinute() / STEPS_PER_MINUTE;
@@ -189,9 +197,8 @@ public final class SortiePerformance implements Performance {
       long bestReach = side.bestReachIn(volume);
       long leastReach = side.leastReachIn(volume);
       boolean isChange = !level.contains(volume);
-      stepsBetween(
-              volume.volume().times().startUs() + marginUs,
-              volume.volume().times().endUs() - marginUs)
+
+      plannedSteps(volume.volume())
           .forEach(step -> {
             best[step] = Math.max(best[step], (double) bestReach);
             least[step] = Math.min(least[step], (double) leastReach);
@@ -223,6 +230,20 @@ public final class SortiePerformance implements Performance {
       best[step] = Math.max(least[step], Math.min(best[step], left));
     }
     return best;
+  }
+
+  /** Returns the steps at which a punctual aircraft is in a volume. */
+  private IntStream plannedSteps(Volume volume) {
+    long earlyUs = sortie.assumptions().timeMarginUs();
+    long lateUs = earlyUs;
+    for (Piece each : sortie.pieces()) {
+      Volume level = each.level().volume();
+      if (level.footprint().equals(volume.footprint()) && level.times().overlaps(volume.times())) {
+        earlyUs = sortie.marginUs(each.leg(), each.startUs());
+        lateUs = sortie.marginUs(each.leg(), each.endUs());
+      }
+    }
+    return stepsBetween(volume.times().startUs() + earlyUs, volume.times().endUs() - lateUs);
   }
 
   private long timeOf(int step) {

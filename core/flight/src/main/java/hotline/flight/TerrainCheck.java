@@ -61,7 +61,8 @@ public final class TerrainCheck {
    *
    * @param leg the index of its leg, or 0 if the flight is not a sortie
    * @param reference how its level was entered, or null if the flight is not a sortie
-   * @param heights the heights of the aircraft, without any buffer
+   * @param toleranceFeet the vertical tolerance in the volume, which no pilot uses near the ground
+   * @param heights the heights of the aircraft, without any buffer or tolerance
    * @param seaFeet the height of sea level in the datum of the volume
    * @param dipFeet how much lower the aircraft may be on its way from or to another level
    * @param ground null if any of it is unknown
@@ -71,6 +72,7 @@ public final class TerrainCheck {
       int leg,
       @Nullable Reference reference,
       ExactVolume exact,
+      long toleranceFeet,
       Heights heights,
       long seaFeet,
       long dipFeet,
@@ -82,7 +84,7 @@ public final class TerrainCheck {
 
     /** Returns the altitude of the volume's floor, which includes the buffer of a path. */
     long floorFeet() {
-      return Heights.of(exact.volume().heights()).floorFeet() - seaFeet;
+      return Heights.of(exact.volume().heights()).floorFeet() + toleranceFeet - seaFeet;
     }
 
     boolean isBelowTerrain() {
@@ -150,7 +152,7 @@ public final class TerrainCheck {
     List<Part> parts = new ArrayList<>();
     Sortie sortie = route.sortie();
     if (sortie == null) {
-      route.volumes().forEach(each -> parts.add(partOf(0, null, each, 0, earth)));
+      route.volumes().forEach(each -> parts.add(partOf(0, null, each, 0, 0, earth)));
     } else {
       ToLongFunction<Sortie.Piece> dipsFeet = new LevelChanges(sortie).dipsFeet();
       for (Sortie.Piece piece : sortie.pieces()) {
@@ -158,7 +160,12 @@ public final class TerrainCheck {
         if (!leg.isOnGround()) {
           parts.add(
               partOf(
-                  piece.leg(), leg.reference(), piece.level(), dipsFeet.applyAsLong(piece), earth));
+                  piece.leg(),
+                  leg.reference(),
+                  piece.level(),
+                  sortie.verticalFeet(leg),
+                  dipsFeet.applyAsLong(piece),
+                  earth));
         }
       }
     }
@@ -169,10 +176,11 @@ public final class TerrainCheck {
       int leg,
       @Nullable Reference reference,
       ExactVolume exact,
+      long toleranceFeet,
       long dipFeet,
       @Nullable EarthSurface earth) {
     Footprint footprint = exact.volume().footprint();
-    Heights heights = heightsOf(exact);
+    Heights heights = heightsOf(exact).widenedBy(-toleranceFeet);
     Ground ground = findGround(earth, footprint);
     long seaFeet = 0;
     if (earth != null && !heights.datum().isInFeet()) {
@@ -187,6 +195,7 @@ public final class TerrainCheck {
         leg,
         reference,
         exact,
+        toleranceFeet,
         heights,
         seaFeet,
         dipFeet,

@@ -141,7 +141,8 @@ class AllocationCheckTest {
     return new SortieBuilder(
         BandReader.withoutTerrain(new InputReader(START_US, List.of(), 3_000)),
         SortieBuilder.Clauses.of(TERMS),
-        new SortieBuilder.Options(2_000, widthMm, 0, false),
+        new SortieBuilder.Options(
+            2_000, new Tolerances(widthMm, Tolerances.NONE.margin(), 0), false),
         origin,
         START_US);
   }

@@ -34,7 +34,7 @@ class SortiePerformanceTest {
             new BandReader(new InputReader(START_US, List.of(), DATUM_MARGIN_FEET), EARTH, 100),
             new SortieBuilder.Clauses(
                 TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-            new SortieBuilder.Options(500, 0, 0, false),
+            new SortieBuilder.Options(500, Tolerances.NONE, false),
             Position.ofDegrees(47, fromLng),
             START_US)
         .flyTo(1, Position.ofDegrees(47, toLng), level, 200);

@@ -71,7 +71,7 @@ class SortiePlanningTest {
         new BandReader(new InputReader(START_US, List.of(), 3_000), FLAT_LAND, 200),
         new SortieBuilder.Clauses(
             TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-        new SortieBuilder.Options(1_000, 0, 0, false),
+        new SortieBuilder.Options(1_000, Tolerances.NONE, false),
         base,
         START_US + minute * MINUTE_US);
   }
@@ -377,7 +377,7 @@ class SortiePlanningTest {
         new Sortie(
             "",
             BASE,
-            new Sortie.Assumptions(1_000, 30_000_000, 3_000, false, null),
+            new Sortie.Assumptions(1_000, 30_000_000, 3_000, false, null, null),
             sortie.legs(),
             sortie.pieces(),
             sortie.changes());

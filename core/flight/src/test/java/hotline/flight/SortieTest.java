@@ -94,7 +94,7 @@ class SortieTest {
         new BandReader(new InputReader(START_US, List.of(), 3_000), FLAT_LAND, 200),
         new SortieBuilder.Clauses(
             TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-        new SortieBuilder.Options(rate, 0, 0, hasOneBand),
+        new SortieBuilder.Options(rate, Tolerances.NONE, hasOneBand),
         BASE,
         START_US);
   }

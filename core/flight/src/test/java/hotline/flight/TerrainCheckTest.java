@@ -72,7 +72,7 @@ class TerrainCheckTest {
         new BandReader(new InputReader(START_US, List.of(), DATUM_MARGIN_FEET), EARTH, 100),
         new SortieBuilder.Clauses(
             TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-        new SortieBuilder.Options(2_000, 0, 0, false),
+        new SortieBuilder.Options(2_000, Tolerances.NONE, false),
         at(lng),
         START_US);
   }

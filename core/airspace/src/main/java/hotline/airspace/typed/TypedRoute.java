@@ -129,19 +129,7 @@ public final class TypedRoute {
    *     positions joined by {@code to}; a single element may instead join all of them by dashes
    */
   public static TypedRoute read(List<String> texts, InputReader input) {
-    List<String> names = new ArrayList<>();
-    for (String text : texts.size() == 1 ? splitAtDashes(texts.getFirst(), input) : texts) {
-      boolean isOnePoint =
-          Typed.of(() -> splitIntoPointNames(text)).equals(new Typed.Value<>(List.of(text)))
-              || isPosition(text, input);
-      names.addAll(isOnePoint ? List.of(text) : splitIntoPointNames(text));
-      if (names.size() > POINTS_MAX) {
-        break;
-      }
-    }
-    if (names.size() < 2 || names.size() > POINTS_MAX || names.contains("")) {
-      throw new BadInput("input.impossible.route-points", POINTS_MAX);
-    }
+    List<String> names = pointNames(texts, input);
     if (isInFlightPlanStyle(texts)) {
       names = resolveIdentifiers(names, input);
     }
@@ -160,6 +148,24 @@ public final class TypedRoute {
       throw new BadInput("input.impossible.route-length");
     }
     return route;
+  }
+
+  /** Returns the text of each point of a route that {@link #read} takes, in the order of flight. */
+  public static List<String> pointNames(List<String> texts, InputReader input) {
+    List<String> names = new ArrayList<>();
+    for (String text : texts.size() == 1 ? splitAtDashes(texts.getFirst(), input) : texts) {
+      boolean isOnePoint =
+          Typed.of(() -> splitIntoPointNames(text)).equals(new Typed.Value<>(List.of(text)))
+              || isPosition(text, input);
+      names.addAll(isOnePoint ? List.of(text) : splitIntoPointNames(text));
+      if (names.size() > POINTS_MAX) {
+        break;
+      }
+    }
+    if (names.size() < 2 || names.size() > POINTS_MAX || names.contains("")) {
+      throw new BadInput("input.impossible.route-points", POINTS_MAX);
+    }
+    return names;
   }
 
   /** Returns whether a route uses {@code DCT}, so that it may name fixes and beacons. */

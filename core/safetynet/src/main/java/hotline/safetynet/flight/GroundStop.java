@@ -27,13 +27,15 @@ record GroundStop(long startUs, long endUs) {
    * nearest in time applies, so the last landing of the sortie is never a stop.
    */
   static Optional<GroundStop> at(Position position, long utcUs, Sortie sortie) {
-    long marginUs = sortie.assumptions().timeMarginUs();
     return sortie.legs().stream()
         .skip(1)
         .filter(leg -> leg.isOnGround() && leg.place().distanceMm(position) <= RANGE_MM)
         .min(Comparator.comparingLong(leg -> Math.max(leg.startUs() - utcUs, utcUs - leg.endUs())))
         .filter(leg -> !leg.equals(sortie.legs().getLast()))
-        .map(leg -> new GroundStop(leg.startUs() - marginUs, leg.endUs() + marginUs));
+        .map(leg ->
+            new GroundStop(
+                leg.startUs() - sortie.marginAtEndUs(sortie.legs().indexOf(leg)),
+                leg.endUs() + sortie.assumptions().timeMarginUs()));
   }
 
   /** Returns whether an aircraft whose track ends at the given time may have landed here. */

@@ -5,6 +5,7 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
 import hotline.flight.FlownRoute;
 import hotline.flight.SortieBuilder;
+import hotline.flight.Tolerances;
 import hotline.line.terms.TermsDefaults;
 import java.util.List;
 import java.util.NavigableSet;
@@ -40,7 +41,7 @@ final class SortiePlan {
                 new InputReader(startUs, List.of(), TermsDefaults.SEPARATION.datumMarginFt())),
             new SortieBuilder.Clauses(
                 TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-            new SortieBuilder.Options(Premises.PLAN_FEET_PER_MINUTE, 0, 0, false),
+            new SortieBuilder.Options(Premises.PLAN_FEET_PER_MINUTE, Tolerances.NONE, false),
             path.positionAt(0, 0, 0),
             startUs);
     if (isAtAirfield(path, 0)) {

@@ -11,6 +11,7 @@ import hotline.flight.SortieBuilder;
 import hotline.flight.StayMove;
 import hotline.flight.StaySearch;
 import hotline.flight.Timing;
+import hotline.flight.Tolerances;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.planning.KnownVolumes;
@@ -200,7 +201,8 @@ public final class SortieRounds {
             DrawnSorties.draw(
                     seed,
                     party,
-                    new SortieBuilder.Options(rate.climbFeetPerMinute(), 0, 0, hasOneBand))
+                    new SortieBuilder.Options(
+                        rate.climbFeetPerMinute(), Tolerances.NONE, hasOneBand))
                 .stream()
                 .map(each -> FlownRoute.of(each.withRates(rate)))
                 .map(form)

@@ -21,6 +21,7 @@ import hotline.simulator.world.Machine;
 import hotline.simulator.world.Network;
 import hotline.simulator.world.Seed;
 import hotline.simulator.world.World;
+import hotline.testkit.PreciseRoutes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -90,6 +91,13 @@ final class SimulatedSky implements AutoCloseable {
         each -> noise.put(each, new SplittableRandom(seed << 32 ^ each.callsign.hashCode())));
     this.feeds = feeds;
     this.aircraft = aircraft;
+    for (String party : List.of("north", "south")) {
+      world
+          .machine(party)
+          .setConfigValue(
+              PreciseRoutes.SECTION,
+              settings.getOrDefault(PreciseRoutes.SECTION, PreciseRoutes.VALUES));
+    }
     settings.forEach(world.machine("north")::setConfigValue);
     for (Machine machine : world.machinesByParty()) {
       Map<String, Object> feedSettings = new LinkedHashMap<>();

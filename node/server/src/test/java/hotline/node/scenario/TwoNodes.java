@@ -13,6 +13,7 @@ import hotline.api.request.TermsRequest;
 import hotline.api.view.FlightViews;
 import hotline.api.view.PartyState;
 import hotline.api.view.TermsState;
+import hotline.flight.Tolerances;
 import hotline.line.base.RulesVersion;
 import hotline.line.disclosure.PartyFile;
 import hotline.line.party.PartyTerms;
@@ -251,6 +252,9 @@ public final class TwoNodes implements AutoCloseable {
   /** North's default for new flights, which applies from its next start or reload. */
   public volatile Disclosure northDisclosure = Disclosure.EXACT;
 
+  /** The tolerances of both parties. A test of a whole day sets {@link Tolerances#DEFAULT}. */
+  public volatile Tolerances tolerances = Tolerances.NONE;
+
   /** The mode in which the node of South starts. */
   public volatile Mode southMode = Mode.LIVE;
 
@@ -278,6 +282,7 @@ public final class TwoNodes implements AutoCloseable {
         "duty officer",
         party.equals(SOUTH) ? southMode : Mode.LIVE,
         party.equals(NORTH) ? northDisclosure : Disclosure.EXACT,
+        tolerances,
         TlsConfig.NO_TLS,
         party.equals(NORTH) ? externalWitnesses : List.of(),
         Map.of(NORTH, northTrafficConfig, SOUTH, southTrafficConfig)

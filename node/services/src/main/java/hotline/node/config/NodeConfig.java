@@ -4,6 +4,7 @@ import static hotline.node.base.SettingChecks.require;
 
 import hotline.api.alarm.WarningKind;
 import hotline.api.view.UrgentProfile;
+import hotline.flight.Tolerances;
 import hotline.node.base.Warnings;
 import hotline.node.peer.ExternalWitness;
 import hotline.node.peer.PeerDirectory;
@@ -45,6 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param officer the name used in an acknowledgement when nobody has the watch
  * @param mode live, exercise or test
  * @param disclosure the party's default for new flights
+ * @param tolerances the tolerances of a new route that does not state its own
  * @param tls the TLS settings
  * @param witnesses the third-party witnesses that the host asks to cosign
  * @param traffic the settings for live traffic
@@ -69,6 +71,7 @@ public record NodeConfig(
     String officer,
     Mode mode,
     Disclosure disclosure,
+    Tolerances tolerances,
     TlsConfig tls,
     List<ExternalWitness> witnesses,
     TrafficConfig traffic,
@@ -169,6 +172,7 @@ public record NodeConfig(
         officer,
         mode,
         Disclosure.EXACT,
+        Tolerances.DEFAULT,
         tls,
         witnesses,
         traffic,
@@ -210,6 +214,7 @@ public record NodeConfig(
         officer,
         mode,
         disclosure,
+        tolerances,
         tls,
         witnesses,
         newTraffic,
@@ -240,6 +245,7 @@ public record NodeConfig(
             officer,
             mode,
             disclosure,
+            tolerances,
             tls,
             witnesses,
             newConfig.traffic,

@@ -61,6 +61,8 @@ public record SortieText(List<Row> rows, Map<Item, String> options, boolean uses
     SPEED(false, ""),
     /** A landing. Its value is the elevation, or empty. */
     LAND(false, "land|landing|посадка|iniş|هبوط"),
+    /** The route begins or ends in the air, although the place is an airfield. It has no value. */
+    AIRBORNE(false, "airborne|в воздухе|havada|في الجو"),
     /** The duration of a stay, which is on the ground if the entry is a landing. */
     STAY(false, "stay|orbit|hold|ожидание|bekleme|انتظار"),
     RADIUS(false, "radius|радиус|yarıçap|نصف القطر"),
@@ -68,6 +70,8 @@ public record SortieText(List<Row> rows, Map<Item, String> options, boolean uses
     FIXED(false, "fixed|закреплено|sabit|ثابت"),
     WIDTH(true, "width|ширина|genişlik|عرض"),
     MARGIN(true, "margin|запас|pay|هامش"),
+    /** How far the aircraft may be above or below a single height that is not a flight level. */
+    VERTICAL(true, "vertical|по высоте|dikey|رأسي"),
     /** The slowest rate of climb, and of descent unless {@link #DESCENT} is given. */
     RATE(true, "rate|climb|набор|tırmanma|معدل"),
     /** The slowest rate of descent. */

@@ -30,7 +30,8 @@ public record SortieRows(Map<String, List<String>> fields) {
 
   /** The optional text fields that concern the whole sortie. */
   public static final List<String> OPTIONAL_FIELDS =
-      List.of("rate", "descent", "width", "margin", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
+      List.of(
+          "rate", "descent", "width", "margin", "vertical", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
 
   /** A value for each optional field, which shows its unit. */
   public static final Map<String, String> EXAMPLES =
@@ -39,12 +40,22 @@ public record SortieRows(Map<String, List<String>> fields) {
           Map.entry("descent", "900 ft/min"),
           Map.entry("width", "6 NM"),
           Map.entry("margin", "5 min"),
+          Map.entry("vertical", "500 ft"),
           Map.entry(TAKE_OFF_ELEVATION, "1465 ft"),
           Map.entry(LANDING_ELEVATION, "1465 ft"));
 
   private static final Map<String, Item> OPTIONS =
       Map.of(
-          "rate", Item.RATE, "descent", Item.DESCENT, "width", Item.WIDTH, "margin", Item.MARGIN);
+          "rate",
+          Item.RATE,
+          "descent",
+          Item.DESCENT,
+          "width",
+          Item.WIDTH,
+          "margin",
+          Item.MARGIN,
+          "vertical",
+          Item.VERTICAL);
   private static final Pattern ROW_FIELD = Pattern.compile("(to|level|stay|speed)-\\d+");
 
   /** The number of empty rows, so that legs can be added without a script. */

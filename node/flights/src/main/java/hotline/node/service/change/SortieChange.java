@@ -87,7 +87,7 @@ final class SortieChange {
     List<ExactVolume> way(ChangeOfPlan moment, List<ExactVolume> appended) {
       FlownRoute route = FlownRoute.of(legs(moment));
       List<ExactVolume> way =
-          new ArrayList<>(moment.additionsTo(route, turnsFrom, flown.assumptions().timeMarginUs()));
+          new ArrayList<>(moment.additionsTo(route, turnsFrom, flown.marginAtUs(moment.fromUs())));
       if (newLevel != null) {
         way.addAll(moment.levelChangeWithinMargin(next, newLevel));
         way.addAll(moment.pendingWayOn(route, appended));
@@ -317,8 +317,7 @@ final class SortieChange {
           SortieBuilder.flightTimeUs(radiusMm, knots) + halfTurnUs + ChangeOfPlan.REACTION_US / 2;
       steps.set(stay, left.lasting(steps.get(stay).durationUs() + halfTurnUs));
       if (marginUs > flown.assumptions().timeMarginUs()) {
-        edited.options.put(
-            Item.MARGIN, SortieSteps.format(Math.min(marginUs, FlightDelay.DELAY_MAX_US)));
+        edited.setMargin(Math.min(marginUs, FlightDelay.DELAY_MAX_US));
       }
     }
     TurnStart start = TurnStart.within(new Circle(left.position(), radiusMm));
@@ -407,7 +406,7 @@ final class SortieChange {
    */
   private TurnStart turnStart(int index, Step left, Position place, double knots) {
     Sortie.Leg leg = flown.legs().get(index);
-    long marginUs = flown.assumptions().timeMarginUs();
+    long marginUs = flown.marginAtUs(atUs);
     long sinceUs = atUs - marginUs - leg.startUs();
     long untilUs = leg.endUs() - atUs - marginUs - ChangeOfPlan.REACTION_US;
     if (left.kind() == Kind.STAY) {
@@ -478,7 +477,7 @@ final class SortieChange {
   /** Lengthens the stay of the old plan, so that it has the aircraft there at the given time. */
   private void keepInStayUntil(int stay, long untilUs) {
     Sortie.Leg leg = flown.legs().get(stay);
-    if (leg.endUs() + flown.assumptions().timeMarginUs() < nowUs) {
+    if (leg.endUs() + flown.marginAtEndUs(stay) < nowUs) {
       assumption = Sentence.of("change.caution.still-there", steps.get(stay).place());
     }
     if (leg.endUs() < untilUs) {

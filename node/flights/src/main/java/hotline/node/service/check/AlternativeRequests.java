@@ -1,12 +1,9 @@
 package hotline.node.service.check;
 
-import hotline.airspace.Datum;
-import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
-import hotline.airspace.Volume;
+import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
-import hotline.airspace.typed.TypedHeight;
 import hotline.api.input.FieldReader;
 import hotline.api.input.SortieText;
 import hotline.api.query.FlightCheck;
@@ -14,7 +11,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.PlanViews;
 import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
-import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.message.PlaceText;
 import hotline.node.service.plan.FlightAdvisor;
@@ -26,7 +22,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,51 +33,31 @@ final class AlternativeRequests {
   private AlternativeRequests() {}
 
   static FlightCheck.FreeAlternative toFreeAlternative(
-      NoticeRequest.Declare original,
-      FlightAdvisor.Alternative move,
-      Terms terms,
-      InputReader input) {
+      NoticeRequest.Declare original, FlightAdvisor.Alternative move, InputReader input) {
     Sortie sortie = move.route().sortie();
+    var request = original.toBuilder().privateVolumes(null);
     if (sortie != null) {
       SortieText text = SortieReader.textOf(sortie, input);
       Instant takeOff = Micros.toInstant(sortie.startUs());
-      var legs =
-          new NoticeRequest.Route(
-              List.of(text.write()), null, null, null, takeOff.toString(), null, null);
-      return describe(
-          move,
-          MovedLevels.of(text),
-          takeOff,
-          Micros.toInstant(sortie.endUs()),
-          original.toBuilder().route(legs).privateVolumes(null).build());
+      Instant arrival = Micros.toInstant(sortie.endUs());
+      NoticeRequest.Route typed = original.route();
+      NoticeRequest.Route moved =
+          typed == null || SortieText.isSortie(typed.points())
+              ? new NoticeRequest.Route(
+                  List.of(text.write()), null, null, null, takeOff.toString(), null, null)
+              : movedRoute(typed, move.feet(), takeOff, arrival);
+      return describe(move, MovedLevels.of(text), takeOff, arrival, request.route(moved).build());
     }
-    NoticeRequest.Route route = original.route();
-    List<Volume> volumes = move.route().volumes().stream().map(ExactVolume::volume).toList();
-    // The volumes of a route begin before its departure and end after its arrival.
-    long bufferUs = route == null ? 0 : terms.separation().bufferTimeUs();
-    Instant start =
-        Micros.toInstant(
-            volumes.stream().mapToLong(each -> each.times().startUs()).min().orElseThrow()
-                + bufferUs);
-    Instant end =
-        Micros.toInstant(
-            volumes.stream().mapToLong(each -> each.times().endUs()).max().orElseThrow()
-                - bufferUs);
-    ExactVolume first = move.route().volumes().getFirst();
-    NoticeRequest.Declare request =
-        original.toBuilder()
-            .volumes(route == null ? toRequestVolumes(move.route().volumes()) : List.of())
-            .route(route == null ? null : movedRoute(route, first, move.feet(), start, end))
-            .privateVolumes(null)
-            .build();
-    NoticeRequest.Route moved = request.route();
-    String levels =
-        moved != null && followsTerrain(moved, first)
-            ? MovedLevels.of(typedLevelsOf(moved).toList(), 0)
-            : convertedLevelsOf(original)
-                .map(typed -> MovedLevels.of(typed, move.feet()))
-                .orElseGet(() -> describeLevels(move.route().volumes(), route != null));
-    return describe(move, levels, start, end, request);
+    List<ExactVolume> volumes = move.route().volumes();
+    List<TimeInterval> times = volumes.stream().map(each -> each.volume().times()).toList();
+    return describe(
+        move,
+        convertedLevelsOf(original)
+            .map(typed -> MovedLevels.of(typed, move.feet()))
+            .orElseGet(() -> describeLevels(volumes)),
+        Micros.toInstant(times.stream().mapToLong(TimeInterval::startUs).min().orElseThrow()),
+        Micros.toInstant(times.stream().mapToLong(TimeInterval::endUs).max().orElseThrow()),
+        request.volumes(toRequestVolumes(volumes)).route(null).build());
   }
 
   private static FlightCheck.FreeAlternative describe(
@@ -111,39 +86,17 @@ final class AlternativeRequests {
         .toList();
   }
 
+  /** Returns a route without brackets after a move. It keeps what determines its speed. */
   private static NoticeRequest.Route movedRoute(
-      NoticeRequest.Route route,
-      ExactVolume firstMovedVolume,
-      long feet,
-      Instant start,
-      Instant end) {
-    HeightBand band = firstMovedVolume.volume().heights();
-    FlightPath path = firstMovedVolume.path();
-    if (followsTerrain(route, firstMovedVolume)) {
-      // Each block has a band of its own, so the typed heights are moved instead. The result can
-      // differ from the checked volumes by the rounding to whole metres.
-      return new NoticeRequest.Route(
-          route.points(),
-          raise(route.level(), feet),
-          raise(route.floor(), feet),
-          raise(route.ceiling(), feet),
-          start.toString(),
-          end.toString(),
-          null);
-    }
+      NoticeRequest.Route route, long feet, Instant start, Instant end) {
     return new NoticeRequest.Route(
         route.points(),
-        path == null ? null : formatLevel(path),
-        path == null ? TypedHeight.write(band.datum(), band.floor()) : null,
-        path == null ? TypedHeight.write(band.datum(), band.ceiling()) : null,
+        raise(route.level(), feet),
+        raise(route.floor(), feet),
+        raise(route.ceiling(), feet),
         start.toString(),
-        end.toString(),
-        null);
-  }
-
-  private static boolean followsTerrain(NoticeRequest.Route route, ExactVolume first) {
-    return first.volume().heights().datum() == Datum.W84
-        && typedLevelsOf(route).noneMatch(BandReader::isExact);
+        route.end() == null || route.end().isBlank() ? null : end.toString(),
+        route.speed());
   }
 
   /** Returns the typed floor and ceiling of a single area, if the node had to convert them. */
@@ -156,30 +109,14 @@ final class AlternativeRequests {
         .filter(levels -> !levels.stream().allMatch(BandReader::isExact));
   }
 
-  private static Stream<String> typedLevelsOf(NoticeRequest.Route route) {
-    return Stream.of(route.level(), route.floor(), route.ceiling())
-        .flatMap(Stream::ofNullable)
-        .filter(height -> !height.isBlank());
-  }
-
   private static @Nullable String raise(@Nullable String height, long feet) {
-    return height == null || height.isBlank() ? null : BandReader.raise(height, feet);
+    return height == null || height.isBlank() || feet == 0
+        ? height
+        : FieldReader.raiseLevel(height, feet);
   }
 
-  private static String formatLevel(FlightPath path) {
-    return FieldReader.formatLevel(path.datum(), path.points().getFirst().height());
-  }
-
-  /**
-   * Describes the levels of a flight. For a route with a flight path, the result is the level of
-   * the path. Otherwise it is the height band that encloses all volumes with the same datum as the
-   * first volume.
-   */
-  private static String describeLevels(List<ExactVolume> volumes, boolean isRoute) {
-    FlightPath path = volumes.getFirst().path();
-    if (isRoute && path != null) {
-      return formatLevel(path);
-    }
+  /** Describes the band that encloses all volumes with the same datum as the first. */
+  private static String describeLevels(List<ExactVolume> volumes) {
     return PlaceText.describeBand(
             volumes.stream()
                 .map(each -> each.volume().heights())

@@ -69,7 +69,7 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     Function<FlightAdvisor.Alternative, FlightCheck.FreeAlternative> describer =
         move ->
             AlternativeRequests.toFreeAlternative(
-                request.withoutBlocks(), move, flight.terms(), context.inputReader());
+                request.withoutBlocks(), move, context.inputReader());
     Optional<FlightCheck.FreeAlternative> alternative =
         advice.alternative().filter(_ -> !flight.hasWay()).map(describer);
     Sentence summary =

@@ -8,6 +8,7 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
 import hotline.flight.Sortie;
+import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -18,6 +19,7 @@ import hotline.node.config.Disclosure;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.flown.FlownFlights;
+import hotline.node.service.sortie.SortieTolerances;
 import hotline.node.service.sortie.VolumeParser;
 import hotline.safetynet.flight.MemberNames;
 import hotline.text.BadInput;
@@ -59,7 +61,8 @@ public final class FlightReader {
           VolumeParser.parseFlight(
               request.privateVolumes() == null ? request : request.toBuilder().route(null).build(),
               context.bandReader(),
-              terms);
+              terms,
+              defaultsFor(amended));
       List<String> members =
           request.members() == null ? null : MemberNames.parse(request.members());
       requireAllowedCount(parsed.volumes(), terms);
@@ -89,6 +92,29 @@ public final class FlightReader {
     } catch (IllegalArgumentException e) {
       throw new RefusedException(RefusalCodes.IMPOSSIBLE_VOLUME, Sentence.from(e));
     }
+  }
+
+  /**
+   * Returns the tolerances of a route that does not state its own. An amended route keeps those
+   * that it has, and a new one, or one that replaces an area, gets those of the party.
+   */
+  private Tolerances defaultsFor(@Nullable Notice amended) throws IOException {
+    Tolerances defaults = context.config().tolerances();
+    if (amended == null) {
+      return defaults;
+    }
+    FlownRoute stored = store.ownAirspace(amended.versionRef()).flown();
+    if (stored.sortie() != null) {
+      return SortieTolerances.keptBy(stored.sortie(), defaults);
+    }
+    boolean isRoute =
+        stored.volumes().stream().anyMatch(each -> each.path() != null)
+            || store
+                .enteredFlights()
+                .findRequest(amended.versionRef())
+                .map(NoticeRequest.Declare::route)
+                .isPresent();
+    return isRoute ? Tolerances.NONE : defaults;
   }
 
   /**
@@ -130,7 +156,9 @@ public final class FlightReader {
         throw new BadInput("broad.not-contained");
       }
       FlownRoute flown =
-          VolumeParser.parseFlight(request.withoutBlocks(), context.bandReader(), terms).route();
+          VolumeParser.parseFlight(
+                  request.withoutBlocks(), context.bandReader(), terms, defaultsFor(amended))
+              .route();
       if (!flown.volumes().isEmpty()) {
         requireAllowedCount(flown.volumes(), terms);
       }

@@ -76,7 +76,7 @@ final class LandedLegs {
             leg -> leg.isOnGround() && leg.place().distanceMm(ground.position()) <= DISTANCE_MAX_MM)
         .findFirst()
         .filter(leg -> leg.startUs() <= strip.sinceUs() + toDeclaredUs + EARLY_MAX_US)
-        .map(leg -> leg.startUs() + sortie.assumptions().timeMarginUs())
+        .map(leg -> leg.startUs() + sortie.marginAtEndUs(sortie.legs().indexOf(leg)))
         .orElse(Sortie.BEFORE_FLIGHT_US);
   }
 }

@@ -67,7 +67,7 @@ public final class EnteredAltitudes {
     Position from = sortie.origin();
     for (Sortie.Leg leg : sortie.legs()) {
       Direction direction = leg.isStay() ? Direction.NONE : Direction.between(from, leg.place());
-      if (leg.reference() == Sortie.Reference.ALTITUDE && leg.endUs() > fromUs) {
+      if (leg.reference().isAltitude() && leg.endUs() > fromUs) {
         rows.get(leg.row())
             .find(SortieText.Item.LEVEL)
             .flatMap(level -> altitudeOf(level, leg.raisedFeet()))

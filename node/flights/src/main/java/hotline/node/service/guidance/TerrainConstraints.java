@@ -45,7 +45,7 @@ public record TerrainConstraints(long descentMaxFeet, long climbMaxFeet, Terrain
         sortie.legs().stream().map(Sortie.Leg::reference).collect(Collectors.toSet());
     return references.contains(Reference.FROM_SURFACE) || check.beginsBelowGround()
         ? levelFixed(check)
-        : movable(check, !references.contains(Reference.ALTITUDE));
+        : movable(check, references.stream().noneMatch(Reference::isAltitude));
   }
 
   private static TerrainConstraints of(NoticeRequest.Declare entered, TerrainCheck check) {

@@ -13,6 +13,7 @@ import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.FieldReader;
 import hotline.api.input.RouteReader;
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.FlightAirspace;
@@ -34,7 +35,6 @@ import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -103,13 +103,13 @@ public final class EnteredFlightViews {
     return cached.flight();
   }
 
-  /** Reads a sortie as its declaration would, or throws {@link BadInput}. */
+  /** Reads a route as its declaration would, or throws {@link BadInput}. */
   public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     BandReader bands = context.bandReader();
-    VolumeParser.ParsedFlight parsed = SortieReader.read(route, isEnteredLater, bands, terms);
-    return SortieViews.describe(
-        Objects.requireNonNull(parsed.route().sortie()), parsed.readBack(), bands.input());
+    VolumeParser.ParsedFlight parsed =
+        VolumeParser.parseRoute(route, isEnteredLater, bands, terms, context.config().tolerances());
+    return SortieViews.describe(parsed.sortie(), parsed.readBack(), bands.input());
   }
 
   private Optional<EnteredFlight> load(NoticeRef notice, long localShiftUs, Terms terms)
@@ -120,9 +120,15 @@ public final class EnteredFlightViews {
     }
     Sortie sortie = airspace.flown().sortie();
     if (sortie != null) {
+      InputReader input = context.inputReader();
+      EnteredFlight legs =
+          SortieViews.describe(sortie, SortieReader.describe(sortie, false), input);
       return Optional.of(
-          SortieViews.describe(
-              sortie, SortieReader.describe(sortie, false), context.inputReader()));
+          findTypedRoute(notice)
+              .filter(typed ->
+                  PlainRoutes.isLevelThroughout(sortie) && PlainRoutes.isPlain(typed, input))
+              .map(typed -> asPlainRoute(legs, typed, input))
+              .orElse(legs));
     }
     NoticeRef version = notice;
     Displacement moved = Displacement.NONE;
@@ -145,6 +151,46 @@ public final class EnteredFlightViews {
       version = previousVersion(entry.notice());
     }
     return Optional.empty();
+  }
+
+  /** Returns the route that an officer has last typed for a flight. */
+  private Optional<NoticeRequest.Route> findTypedRoute(NoticeRef notice) throws IOException {
+    EnteredFlightStore entries = store.enteredFlights();
+    NoticeRef version = notice;
+    for (int skipped = 0; skipped <= SKIPPED_AMENDMENTS_MAX; skipped++) {
+      Optional<EnteredFlightStore.Entry> entry =
+          entries.findEntry(entries.findVersionBeforeRetiming(version).orElse(version));
+      if (entry.isEmpty()
+          || entry.get().request().route() != null
+          || entry.get().notice().version() == 1) {
+        return entry.map(it -> it.request().route());
+      }
+      version = previousVersion(entry.get().notice());
+    }
+    return Optional.empty();
+  }
+
+  /** Describes a sortie that was typed without brackets in the fields of a route again. */
+  private static EnteredFlight asPlainRoute(
+      EnteredFlight legs, NoticeRequest.Route typed, InputReader input) {
+    List<String> places =
+        SortieText.parse(List.of(legs.where())).rows().stream().map(SortieText.Row::place).toList();
+    TypedRoute route = TypedRoute.read(places, input);
+    String where = String.join(" to ", typed.points()).strip();
+    boolean isValid =
+        Typed.of(() -> TypedRoute.read(List.of(where), input).points())
+            .equals(new Typed.Value<>(route.points()));
+    var times = new TimeInterval(Micros.fromInstant(legs.start()), Micros.fromInstant(legs.end()));
+    return new EnteredFlight(
+        isValid ? where : String.join(" to ", places),
+        legs.isNamed(),
+        legs.routeLatLng(),
+        legs.levels().stream().map(level -> movedLevel(level, 0)).distinct().toList(),
+        legs.start(),
+        legs.end(),
+        blankToNull(typed.speed()),
+        Math.round(route.groundSpeedKnots(times)),
+        null);
   }
 
   /** Returns whether an amendment only restated the volumes, as one of the call sign does. */
@@ -205,7 +251,7 @@ public final class EnteredFlightViews {
         isValid && needsNames(parse),
         List.of(),
         movedLevels(List.of(first.floor(), first.ceiling()), movedFeet, volume, bands)
-            .orElseGet(() -> limitsOf(RouteVolumes.enclosingBand(volumes))),
+            .orElseGet(() -> limitsOf(enclosingBand(volumes))),
         Micros.toInstant(times.stream().mapToLong(TimeInterval::startUs).min().orElseThrow()),
         Micros.toInstant(times.stream().mapToLong(TimeInterval::endUs).max().orElseThrow()),
         null,
@@ -218,6 +264,7 @@ public final class EnteredFlightViews {
         || (typed instanceof Outline corners && LongEdges.enlarge(corners).equals(declared));
   }
 
+  /** Describes a route that a release up to 0.11.0 has stored without legs. */
   private static Optional<EnteredFlight> describeRoute(
       NoticeRequest.Route entered,
       List<ExactVolume> volumes,
@@ -285,7 +332,7 @@ public final class EnteredFlightViews {
             .distinct()
             .toList();
     return movedLevels(levels, movedFeet, volumes.getFirst().volume(), bands)
-        .orElseGet(() -> limitsOf(RouteVolumes.enclosingBand(volumes)));
+        .orElseGet(() -> limitsOf(enclosingBand(volumes)));
   }
 
   /**
@@ -320,6 +367,13 @@ public final class EnteredFlightViews {
                 && Math.abs(band.floor() - declared.floor()) <= tolerance
                 && Math.abs(band.ceiling() - declared.ceiling()) <= tolerance)
         .isPresent();
+  }
+
+  private static HeightBand enclosingBand(List<ExactVolume> blocks) {
+    return blocks.stream()
+        .map(block -> block.volume().heights())
+        .reduce(HeightBand::including)
+        .orElseThrow();
   }
 
   private static List<String> limitsOf(HeightBand band) {

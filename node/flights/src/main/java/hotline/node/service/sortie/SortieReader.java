@@ -19,6 +19,7 @@ import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
 import hotline.flight.SortieBuilder.Level;
 import hotline.flight.StayMove;
+import hotline.flight.Tolerances;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.planner.Displacement;
@@ -29,6 +30,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -57,8 +59,7 @@ public final class SortieReader {
       Pattern.compile("(?i)(\\d{1,5}(?:\\.\\d)?) ?(ft/min|fpm|m/s)");
 
   private static final long RATE_MAX = 20_000;
-  private static final long DISTANCE_MAX_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
-  private static final long MARGIN_MAX_US = TimeUnit.HOURS.toMicros(1);
+  private static final long RADIUS_MAX_MM = 100 * TypedDistance.NAUTICAL_MILE_MM;
 
   private final NoticeRequest.Route request;
   private final BandReader bands;
@@ -66,27 +67,52 @@ public final class SortieReader {
   private final List<Row> rows;
   private final List<Position> positions;
   private final BiFunction<String, String, TimeInterval> intervals;
+  private final Tolerances defaults;
 
+  /**
+   * Prepares the reading.
+   *
+   * @param defaults the tolerances of a text that a person has typed. It is null for the text of a
+   *     built sortie, which states its tolerances, its take-off and its landing
+   */
   private SortieReader(
-      NoticeRequest.Route request, boolean isEnteredAfterFlight, BandReader bands) {
+      NoticeRequest.Route request,
+      BiFunction<String, String, TimeInterval> intervals,
+      BandReader bands,
+      @Nullable Tolerances defaults) {
     this.request = request;
+    this.intervals = intervals;
     this.bands = bands;
-    text = SortieText.parse(request.points());
+    this.defaults = Objects.requireNonNullElse(defaults, Tolerances.NONE);
+    SortieText typed = SortieText.parse(request.points());
+    positions = new ArrayList<>(typed.positions(bands.input()));
+    text = defaults == null ? typed : SortieEnds.grounded(typed, positions, bands.input());
     rows = text.rows();
-    positions = text.positions(bands.input());
-    intervals = isEnteredAfterFlight ? bands.input()::pastInterval : bands.input()::interval;
+    if (rows.size() > positions.size()) {
+      positions.add(positions.getLast());
+    }
   }
 
+  /** Reads a sortie that a person has typed or imported. */
   static VolumeParser.ParsedFlight read(
-      NoticeRequest.Route request, boolean isEnteredAfterFlight, BandReader bands, Terms terms) {
-    return new SortieReader(request, isEnteredAfterFlight, bands)
-        .read(SortieBuilder.Clauses.of(terms));
+      NoticeRequest.Route request,
+      BiFunction<String, String, TimeInterval> intervals,
+      BandReader bands,
+      Terms terms,
+      Tolerances defaults) {
+    Built built =
+        new SortieReader(request, intervals, bands, defaults)
+            .build(SortieBuilder.Clauses.of(terms));
+    return new VolumeParser.ParsedFlight(
+        FlownRoute.of(built.sortie), describe(built.sortie, built.hasUnknownElevation));
   }
 
-  /** Builds a sortie that may have begun. */
+  /** Builds a sortie again from its own text. It may have begun. */
   static Sortie build(
       NoticeRequest.Route request, BandReader bands, SortieBuilder.Clauses clauses) {
-    return new SortieReader(request, true, bands).build(clauses).sortie();
+    return new SortieReader(request, bands.input()::pastInterval, bands, null)
+        .build(clauses)
+        .sortie();
   }
 
   /**
@@ -117,7 +143,7 @@ public final class SortieReader {
                       start,
                       null,
                       null);
-              return new SortieReader(route, false, bands).build(clauses).sortie();
+              return build(route, bands, clauses);
             })
         .asOptional()
         .flatMap(built ->
@@ -137,12 +163,6 @@ public final class SortieReader {
 
   private record Built(Sortie sortie, boolean hasUnknownElevation) {}
 
-  private VolumeParser.ParsedFlight read(SortieBuilder.Clauses clauses) {
-    Built built = build(clauses);
-    return new VolumeParser.ParsedFlight(
-        FlownRoute.of(built.sortie), describe(built.sortie, built.hasUnknownElevation));
-  }
-
   private Built build(SortieBuilder.Clauses clauses) {
     double[] knots = readSpeeds();
     long durationUs = totalStayUs() + flightTimeUs(knots);
@@ -154,7 +174,10 @@ public final class SortieReader {
             .apply(request.start(), "for " + Math.ceilDiv(durationUs, 1_000_000) + " s")
             .startUs();
     Sortie.Rates rates = readRates(DoubleStream.of(knots).max().orElse(0));
-    SortieBuilder.Options options = readOptions(rates);
+    Tolerances tolerances = readTolerances(knots);
+    var options =
+        new SortieBuilder.Options(
+            rates.climbFeetPerMinute(), tolerances, text.options().containsKey(Item.ONE_BAND));
     var builder = new SortieBuilder(bands, clauses, options, positions.getFirst(), startUs);
     List<Row> complete = new ArrayList<>();
     String level = firstLevel();
@@ -178,8 +201,9 @@ public final class SortieReader {
                   Item.SPEED,
                   given(request.speed()).orElse(Math.round(knots[0] * 100) / 100.0 + " kt")));
     }
-    Sortie sortie =
-        builder.build(new SortieText(complete, text.options()).write()).withRates(rates);
+    Map<Item, String> stated =
+        SortieTolerances.stating(text.options(), tolerances, clauses.separation().bufferTimeUs());
+    Sortie sortie = builder.build(new SortieText(complete, stated).write()).withRates(rates);
     return new Built(sortie, builder.hasUnknownElevation());
   }
 
@@ -220,7 +244,7 @@ public final class SortieReader {
       builder.flyTo(index, positions.get(index), heights, knots);
     }
     if (orbits) {
-      builder.stay(index, stayUs, distanceOf(row.find(Item.RADIUS).orElseThrow()), heights);
+      builder.stay(index, stayUs, radiusOf(row.find(Item.RADIUS).orElseThrow()), heights);
     }
     row.find(Item.LAND)
         .ifPresent(elevation -> builder.ground(index, stayUs, elevationOf(elevation)));
@@ -343,17 +367,13 @@ public final class SortieReader {
             .orElse(isSlow ? SLOW_RATE : FAST_DESCENT_RATE));
   }
 
-  private SortieBuilder.Options readOptions(Sortie.Rates rates) {
-    Map<Item, String> options = text.options();
-    long marginUs = given(options.get(Item.MARGIN)).map(TypedDuration::us).orElse(0L);
-    if (marginUs > MARGIN_MAX_US) {
-      throw new BadInput("input.sortie.margin");
-    }
-    return new SortieBuilder.Options(
-        rates.climbFeetPerMinute(),
-        given(options.get(Item.WIDTH)).map(SortieReader::distanceOf).orElse(0L),
-        marginUs,
-        options.containsKey(Item.ONE_BAND));
+  /** Returns the tolerances. The vertical default is only for a sortie with a slow leg. */
+  private Tolerances readTolerances(double[] knots) {
+    boolean hasSlowLeg =
+        IntStream.range(0, rows.size()).anyMatch(i -> distanceMm(i) > 0 && knots[i] < FAST_KNOTS);
+    boolean onlyStays = DoubleStream.of(knots).allMatch(each -> each == 0);
+    return SortieTolerances.read(
+        text.options(), hasSlowLeg || onlyStays ? defaults : defaults.withVerticalFeet(0));
   }
 
   private static long rateOf(String text) {
@@ -370,10 +390,10 @@ public final class SortieReader {
     return feetPerMinute;
   }
 
-  private static long distanceOf(String text) {
+  private static long radiusOf(String text) {
     long mm = TypedDistance.mm(text);
-    if (mm <= 0 || mm > DISTANCE_MAX_MM) {
-      throw new BadInput("input.sortie.distance");
+    if (mm <= 0 || mm > RADIUS_MAX_MM) {
+      throw new BadInput("input.sortie.radius-range");
     }
     return mm;
   }
@@ -388,14 +408,14 @@ public final class SortieReader {
     Sortie.Rates rates = sortie.rates();
     Sentence description =
         Sentence.of(
-            rates.climbFeetPerMinute() == rates.descentFeetPerMinute()
-                ? "sortie.read-back"
-                : "sortie.read-back.two-rates",
-            Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS),
-            Micros.toInstant(sortie.endUs()).truncatedTo(ChronoUnit.SECONDS),
-            rates.climbFeetPerMinute(),
-            Duration.of(sortie.assumptions().timeMarginUs(), ChronoUnit.MICROS),
-            rates.descentFeetPerMinute());
+                rates.climbFeetPerMinute() == rates.descentFeetPerMinute()
+                    ? "sortie.read-back"
+                    : "sortie.read-back.two-rates",
+                Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS),
+                Micros.toInstant(sortie.endUs()).truncatedTo(ChronoUnit.SECONDS),
+                rates.climbFeetPerMinute(),
+                rates.descentFeetPerMinute())
+            .followedBy(SortieTolerances.describe(sortie));
     if (rates.descentFeetPerMinute() > USUAL_DESCENT_RATE_MAX) {
       description =
           description.followedBy(Sentence.of("sortie.fast-descent", USUAL_DESCENT_RATE_MAX));
@@ -449,7 +469,8 @@ public final class SortieReader {
               ? placed
               : new Row(placed.place(), row.raised(leg.raisedFeet()).items()));
     }
-    return new SortieText(rows, entered.options());
+    Position end = sortie.legs().getLast().place();
+    return new SortieText(SortieEnds.marked(rows, sortie.origin(), end, input), entered.options());
   }
 
   /** Returns a row with the duration of its stay, if that has been lengthened in flight. */

@@ -18,6 +18,7 @@ import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
 import hotline.flight.Timing;
+import hotline.flight.Tolerances;
 import hotline.line.body.NoticeBody;
 import hotline.line.terms.Limits;
 import hotline.line.terms.Planning;
@@ -77,6 +78,8 @@ public final class SortieSteps {
   public final List<Step> steps = new ArrayList<>();
   public final Map<Item, String> options;
   private final String origin;
+  private final Position originPosition;
+  private final InputReader input;
   private final long startUs;
   private final Sortie.Rates rates;
 
@@ -97,6 +100,8 @@ public final class SortieSteps {
     }
     options = new HashMap<>(SortieReader.textOf(sortie, input).options());
     origin = entered.origin();
+    originPosition = sortie.origin();
+    this.input = input;
     startUs = sortie.startUs();
     rates = sortie.rates();
   }
@@ -131,7 +136,8 @@ public final class SortieSteps {
           });
       previous = step;
     }
-    return toRoute(new SortieText(rows, options), startUs);
+    List<Row> marked = SortieEnds.marked(rows, originPosition, steps.getLast().position(), input);
+    return toRoute(new SortieText(marked, options), startUs);
   }
 
   private static NoticeRequest.Route toRoute(SortieText text, long startUs) {
@@ -159,10 +165,16 @@ public final class SortieSteps {
             return FlownRoute.of(FlightDelay.widened(shifted.volumes(), halfUs));
           }
           var steps = new SortieSteps(sortie, bands.input());
-          steps.options.put(Item.MARGIN, format(sortie.assumptions().timeMarginUs() + halfUs));
+          steps.setMargin(sortie.assumptions().timeMarginUs() + halfUs);
           return FlownRoute.of(steps.build(bands, SortieBuilder.Clauses.of(terms)))
               .followedBy(FlightDelay.widened(shifted.appended(), halfUs));
         });
+  }
+
+  /** Sets the margin at a take-off. A margin that grows goes on growing from there. */
+  public void setMargin(long us) {
+    int percent = SortieTolerances.read(options, Tolerances.NONE).margin().percent();
+    options.put(Item.MARGIN, new Tolerances.Margin(us, percent).write());
   }
 
   public static String format(long us) {

@@ -12,11 +12,13 @@ import hotline.airspace.typed.BandReader;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedPathPoint;
-import hotline.airspace.typed.TypedRoute;
 import hotline.api.RefusalCodes;
 import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlownRoute;
+import hotline.flight.Sortie;
+import hotline.flight.SortieBuilder;
+import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.message.PlaceText;
@@ -25,6 +27,7 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -36,8 +39,8 @@ public final class VolumeParser {
   /**
    * The exact volumes of a flight, as parsed from a request.
    *
-   * @param readBack describes a route's corridor, or how heights were converted to W84, for the
-   *     officer to check; otherwise empty
+   * @param readBack describes a route and its tolerances, or how heights were converted to W84, for
+   *     the officer to check; otherwise empty
    */
   public record ParsedFlight(FlownRoute route, Sentence readBack) {
     ParsedFlight(List<ExactVolume> volumes, Sentence readBack) {
@@ -47,14 +50,21 @@ public final class VolumeParser {
     public List<ExactVolume> volumes() {
       return route.volumes();
     }
+
+    /** Returns the legs of a flight that was read from a route. */
+    Sortie sortie() {
+      return Objects.requireNonNull(route.sortie());
+    }
   }
 
   /**
    * Parses the volumes or route of a flight. Throws {@link IllegalArgumentException} with the
    * reason if they are invalid.
+   *
+   * @param defaults the tolerances of a route that does not state its own
    */
   public static ParsedFlight parseFlight(
-      NoticeRequest.Declare request, BandReader bands, Terms terms) {
+      NoticeRequest.Declare request, BandReader bands, Terms terms, Tolerances defaults) {
     List<NoticeRequest.Volume> entered = request.volumes();
     boolean isEnteredAfterFlight = Boolean.TRUE.equals(request.enteredLater());
     NoticeRequest.Route route = request.route();
@@ -70,11 +80,30 @@ public final class VolumeParser {
         throw new BadInput("input.impossible.route-and-volumes");
       }
       return withLegs(
-          parseFlight(request.toBuilder().route(null).build(), bands, terms), route, bands, terms);
+          parseFlight(request.toBuilder().route(null).build(), bands, terms, defaults),
+          route,
+          bands,
+          terms);
     }
-    return isSortie(route, bands.input())
-        ? SortieReader.read(route, isEnteredAfterFlight, bands, terms)
-        : RouteVolumes.parseRoute(route, isEnteredAfterFlight, bands, terms);
+    return parseRoute(route, isEnteredAfterFlight, bands, terms, defaults);
+  }
+
+  /** Parses a route, with or without brackets, as a sortie. */
+  static ParsedFlight parseRoute(
+      NoticeRequest.Route route,
+      boolean isEnteredAfterFlight,
+      BandReader bands,
+      Terms terms,
+      Tolerances defaults) {
+    InputReader input = bands.input();
+    return PlainRoutes.isPlain(route, input)
+        ? PlainRoutes.read(route, isEnteredAfterFlight, bands, terms, defaults)
+        : SortieReader.read(
+            route,
+            isEnteredAfterFlight ? input::pastInterval : input::interval,
+            bands,
+            terms,
+            defaults);
   }
 
   /**
@@ -83,19 +112,11 @@ public final class VolumeParser {
    */
   private static ParsedFlight withLegs(
       ParsedFlight copy, NoticeRequest.Route legs, BandReader bands, Terms terms) {
-    return Typed.of(() -> SortieReader.read(legs, false, bands, terms))
+    return Typed.of(() -> SortieReader.build(legs, bands, SortieBuilder.Clauses.of(terms)))
         .asOptional()
-        .map(read -> read.route().sortie())
         .flatMap(copy.route()::withLegs)
         .map(route -> new ParsedFlight(route, copy.readBack()))
         .orElseGet(() -> new ParsedFlight(copy.route(), Sentence.of("sortie.legs-lost")));
-  }
-
-  /** Returns whether a route has legs. Its brackets may instead belong to the title of a point. */
-  private static boolean isSortie(NoticeRequest.Route route, InputReader input) {
-    return SortieText.isSortie(route.points())
-        && (input.points().stream().noneMatch(point -> point.getKey().contains("["))
-            || Typed.of(() -> TypedRoute.read(route.points(), input)).asOptional().isEmpty());
   }
 
   private static Sentence describeEnlargement(

@@ -2,18 +2,20 @@ package hotline.node.service.upkeep;
 
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
-import hotline.api.input.SortieText;
 import hotline.api.query.PrivateStateApi;
 import hotline.api.request.NoticeRequest;
+import hotline.flight.Sortie;
 import hotline.line.base.EntityId;
 import hotline.line.notice.Notice;
 import hotline.line.rule.Refusals;
+import hotline.node.base.Micros;
 import hotline.node.own.CopiedFlightStore;
 import hotline.node.own.FlightData;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ServiceContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.notice.NoticeService;
+import hotline.node.service.sortie.SortieReader;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,10 +38,12 @@ public final class PrivateStateService implements PrivateStateApi {
   private final ServiceContext context;
   private final CopiedFlightStore copies;
   private final NoticeService notices;
+  private final PrivateStore store;
 
   public PrivateStateService(ServiceContext context, PrivateStore store, NoticeService notices) {
     this.context = context;
     this.notices = notices;
+    this.store = store;
     copies = store.copiedFlights();
   }
 
@@ -61,14 +65,14 @@ public final class PrivateStateService implements PrivateStateApi {
     }
   }
 
-  private NoticeRequest.@Nullable Route legsOf(Notice flight) {
-    return notices
-        .enteredFlight(flight.entity().hex(), Math.toIntExact(flight.version()))
-        .filter(entered -> SortieText.isSortie(List.of(entered.where())))
-        .map(entered ->
-            new NoticeRequest.Route(
-                List.of(entered.where()), null, null, null, entered.start().toString(), null, null))
-        .orElse(null);
+  private NoticeRequest.@Nullable Route legsOf(Notice flight) throws IOException {
+    Sortie sortie = store.ownAirspace(flight.versionRef()).planned().flown().sortie();
+    if (sortie == null) {
+      return null;
+    }
+    String text = SortieReader.textOf(sortie, context.inputReader()).write();
+    String start = Micros.toInstant(sortie.startUs()).toString();
+    return new NoticeRequest.Route(List.of(text), null, null, null, start, null, null);
   }
 
   public Reply restore(NoticeRequest.RestorePrivateState request) {

@@ -17,6 +17,7 @@ import hotline.api.view.FlightMoves;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.flight.SortieBuilder;
+import hotline.flight.Tolerances;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -389,7 +390,8 @@ class OrdinarySortiesTest {
     return new SortieBuilder(
             BandReader.withoutTerrain(InputReader.at(startUs)),
             SortieBuilder.Clauses.of(terms),
-            new SortieBuilder.Options(1_000, widthNm * 1_852_000, 0, false),
+            new SortieBuilder.Options(
+                1_000, new Tolerances(widthNm * 1_852_000, Tolerances.NONE.margin(), 0), false),
             SortiePilot.position(0, north),
             startUs)
         .flyTo(1, SortiePilot.position(60, north), SortieBuilder.Level.of("FL250"), 300)

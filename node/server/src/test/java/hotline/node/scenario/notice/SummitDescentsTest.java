@@ -14,6 +14,7 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.PlannerFlights;
 import hotline.flight.SortieBuilder;
+import hotline.flight.Tolerances;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.service.guidance.TerrainConstraints;
 import hotline.planner.Displacement;
@@ -84,7 +85,7 @@ class SummitDescentsTest {
                         new InputReader(START_US, List.of(), DATUM_MARGIN_FEET), EARTH, 100),
                     new SortieBuilder.Clauses(
                         TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-                    new SortieBuilder.Options(2_000, 0, 0, false),
+                    new SortieBuilder.Options(2_000, Tolerances.NONE, false),
                     summit.toward(270_000, 5 * NM),
                     START_US)
                 .flyTo(
