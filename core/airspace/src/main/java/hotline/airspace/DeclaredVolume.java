@@ -71,7 +71,7 @@ public final class DeclaredVolume {
     Datum datum = volume.heights().datum();
     LongSummaryStatistics heights =
         (path == null
-                ? LongStream.of(volume.heights().floor(), volume.heights().ceiling())
+                ? LongStream.of(volume.heights().floor(), volume.heights().highest())
                 : path.points().stream().mapToLong(PathPoint::height))
             .map(datum::toTenthsOfMm)
             .summaryStatistics();

@@ -40,6 +40,14 @@ public record HeightBand(Datum datum, long floor, long ceiling) {
   }
 
   /**
+   * Returns the greatest height of an aircraft that has declared this band. A band cannot be empty,
+   * so one that is a single unit high declares one level, which is its floor.
+   */
+  public long highest() {
+    return ceiling - floor == 1 ? floor : ceiling;
+  }
+
+  /**
    * Compares this band with {@code other}. Bands in the same datum are compared exactly. Converting
    * between datums would require weather data, so in that case one band is widened by the margin in
    * both directions, and the result is flagged.

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A volume without a path is a <em>block</em>: the aircraft may be anywhere in it. The block
  *       is widened on every side by half the minima. Its time interval is not widened, and excludes
- *       the end instant.
+ *       the end instant. A block can be at {@linkplain HeightBand#highest one level}.
  *   <li>If the volume has a path, the aircraft is on that path. Two regions are then protected: the
  *       volume exactly as declared, and a buffer of half the minima around the path. Separation
  *       therefore does not depend on any buffer that the sender included in the volume, and such a
@@ -51,7 +51,7 @@ public final class ProtectedVolume {
             GroundFigure.of(volume.footprint()),
             datum,
             datum.toTenthsOfMm(heights.floor()),
-            datum.toTenthsOfMm(heights.ceiling()),
+            datum.toTenthsOfMm(path == null ? heights.highest() : heights.ceiling()),
             volume.times(),
             minima);
     if (path == null) {

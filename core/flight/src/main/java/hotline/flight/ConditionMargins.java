@@ -76,7 +76,7 @@ public final class ConditionMargins {
 
   private static boolean keepsWithin(ExactVolume volume, HeightBand band) {
     FlightPath path = volume.path();
-    Heights block = LevelParts.heightsOf(volume.volume().heights());
+    Heights block = Heights.of(volume.volume().heights());
     List<Long> heights =
         path == null
             ? List.of(block.floor(), block.ceiling())

@@ -107,20 +107,19 @@ public final class GridBlocks {
     Datum datum = bands.getFirst().datum();
     long step = stepIn(datum);
     long floor = bands.stream().mapToLong(HeightBand::floor).min().orElseThrow();
-    long ceiling = bands.stream().mapToLong(HeightBand::ceiling).max().orElseThrow();
+    long ceiling = bands.stream().mapToLong(HeightBand::highest).max().orElseThrow();
     HeightBand kept = earlier.isEmpty() ? null : earlier.getFirst().volume().heights();
-    return kept != null && fits(floor - kept.floor(), step) && fits(kept.ceiling() - ceiling, step)
+    return kept != null && fits(floor - kept.floor(), step) && fits(kept.highest() - ceiling, step)
         ? kept
-        : roundedOutward(new HeightBand(datum, floor, ceiling));
+        : roundedOutward(new Heights(datum, floor, ceiling).toBand());
   }
 
+  /** Rounds a band to whole steps. A single level that is a whole step stays a single level. */
   static HeightBand roundedOutward(HeightBand band) {
     Datum datum = band.datum();
     long step = stepIn(datum);
-    return new HeightBand(
-        datum,
-        Math.max(datum.least(), Math.floorDiv(band.floor(), step) * step),
-        Math.min(datum.most(), Math.ceilDiv(band.ceiling(), step) * step));
+    long floor = Math.floorDiv(band.floor(), step) * step;
+    return new Heights(datum, floor, Math.ceilDiv(band.highest(), step) * step).toBand();
   }
 
   private static long stepIn(Datum datum) {
@@ -226,9 +225,8 @@ public final class GridBlocks {
   private static boolean holds(Volume block, ExactVolume part, @Nullable Sortie sortie) {
     HeightBand heights = part.volume().heights();
     return (block.heights().datum() == Datum.STANDARD_PRESSURE || heights.datum() == Datum.W84)
-        && block
-            .heights()
-            .holds(heights, sortie == null ? 0 : sortie.assumptions().datumMarginFeet())
+        && Heights.of(heights)
+            .areWithin(block.heights(), sortie == null ? 0 : sortie.assumptions().datumMarginFeet())
         && block.times().startUs() <= part.occupiedTimes().startUs()
         && block.times().endUs() >= part.occupiedTimes().endUs();
   }

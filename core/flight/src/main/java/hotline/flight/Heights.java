@@ -5,14 +5,16 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.HeightBand;
 import hotline.line.commitment.ExactVolume;
 import hotline.planner.Displacement;
+import java.util.stream.LongStream;
 
 /**
  * The heights between which an aircraft may be, in the unit of their datum. Unlike a {@link
  * HeightBand}, they can be a single height.
  */
 public record Heights(Datum datum, long floor, long ceiling) {
+  /** Returns the heights that a band declares. This is the inverse of {@link #toBand}. */
   static Heights of(HeightBand band) {
-    return new Heights(band.datum(), band.floor(), band.ceiling());
+    return new Heights(band.datum(), band.floor(), band.highest());
   }
 
   /** Returns the heights of a volume's path, which has no buffer, or else those of the volume. */
@@ -50,6 +52,12 @@ public record Heights(Datum datum, long floor, long ceiling) {
     return datum == other.datum
         ? new Heights(datum, Math.min(floor, other.floor), Math.max(ceiling, other.ceiling))
         : asPressure(datumMarginFeet).including(other.asPressure(datumMarginFeet), 0);
+  }
+
+  /** Returns whether a band contains these heights, in any weather if the datums differ. */
+  boolean areWithin(HeightBand band, long datumMarginFeet) {
+    return LongStream.of(floor, ceiling)
+        .allMatch(each -> band.outsideFeet(datum, each, datumMarginFeet).orElse(1) == 0);
   }
 
   /** Returns the greatest climb from one of these heights to one of the others. */

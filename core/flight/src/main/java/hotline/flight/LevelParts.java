@@ -145,18 +145,11 @@ final class LevelParts {
     FlightPath path = volume.path();
     return path == null
         ? new Part(
-            heightsOf(volume.volume().heights()),
+            Heights.of(volume),
             direction,
             isStay,
             cells -> cells.meets(volume.volume().footprint()))
         : new Part(Heights.of(volume), direction, isStay, cells -> cells.areCrossedBy(path));
-  }
-
-  /** Returns the heights of a block. A block of the smallest possible height is a single level. */
-  static Heights heightsOf(HeightBand band) {
-    return band.ceiling() - band.floor() == 1
-        ? new Heights(band.datum(), band.floor(), band.floor())
-        : Heights.of(band);
   }
 
   private static boolean hasPressurePath(ExactVolume volume) {

@@ -156,8 +156,8 @@ final class SortieBlocks {
   }
 
   private static HeightBand fromGround(HeightBand band) {
-    return new HeightBand(
-        band.datum(), Math.min(band.floor(), groundIn(band.datum())), band.ceiling());
+    long floor = Math.min(band.floor(), groundIn(band.datum()));
+    return new Heights(band.datum(), floor, band.highest()).toBand();
   }
 
   private static List<ExactVolume> toBlocks(

@@ -5,7 +5,6 @@ import hotline.airspace.Datum;
 import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
-import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.EarthSurface.Ground;
@@ -180,7 +179,7 @@ public final class TerrainCheck {
       long dipFeet,
       @Nullable EarthSurface earth) {
     Footprint footprint = exact.volume().footprint();
-    Heights heights = heightsOf(exact).widenedBy(-toleranceFeet);
+    Heights heights = PlannedHeights.of(exact).widenedBy(-toleranceFeet);
     Ground ground = findGround(earth, footprint);
     long seaFeet = 0;
     if (earth != null && !heights.datum().isInFeet()) {
@@ -225,15 +224,6 @@ public final class TerrainCheck {
     OptionalLong mm =
         earth == null ? OptionalLong.empty() : earth.estimateHighestGroundMm(footprint);
     return mm.isPresent() ? toFeet(mm.getAsLong()) : null;
-  }
-
-  private static Heights heightsOf(ExactVolume exact) {
-    FlightPath path = exact.path();
-    if (path == null) {
-      return LevelParts.heightsOf(exact.volume().heights());
-    }
-    var heights = path.points().stream().mapToLong(PathPoint::height).summaryStatistics();
-    return new Heights(path.datum(), heights.getMin(), heights.getMax());
   }
 
   private static @Nullable Ground findGround(@Nullable EarthSurface earth, Footprint footprint) {

@@ -67,11 +67,15 @@ class SortiePlanningTest {
       };
 
   static SortieBuilder builder(Position base, long minute) {
+    return builder(base, minute, Tolerances.NONE);
+  }
+
+  static SortieBuilder builder(Position base, long minute, Tolerances tolerances) {
     return new SortieBuilder(
         new BandReader(new InputReader(START_US, List.of(), 3_000), FLAT_LAND, 200),
         new SortieBuilder.Clauses(
             TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-        new SortieBuilder.Options(1_000, Tolerances.NONE, false),
+        new SortieBuilder.Options(1_000, tolerances, false),
         base,
         START_US + minute * MINUTE_US);
   }

@@ -164,7 +164,7 @@ public record CruisingLevel(long feet, Direction direction) {
   /** Returns the level of a stay at one level, which is a block of the smallest possible height. */
   private static Optional<CruisingLevel> ofStay(HeightBand band) {
     return band.datum() == Datum.STANDARD_PRESSURE
-            && band.ceiling() - band.floor() == 1
+            && band.highest() == band.floor()
             && band.floor() % HALF_LEVEL_FEET == 0
         ? Optional.of(new CruisingLevel(band.floor(), Direction.NONE))
         : Optional.empty();

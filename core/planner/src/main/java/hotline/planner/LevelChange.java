@@ -82,7 +82,7 @@ public final class LevelChange {
   private static HeightBand heightsCrossed(FlightVolume volume, Displacement move) {
     HeightBand band = volume.volume().heights();
     long lowest = band.floor();
-    long highest = band.ceiling();
+    long highest = band.highest();
     FlightPath path = volume.path();
     if (path != null) {
       LongSummaryStatistics heights =
