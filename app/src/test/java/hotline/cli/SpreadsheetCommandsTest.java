@@ -81,15 +81,18 @@ class SpreadsheetCommandsTest {
         .contains("WIL: from our points (remembered from an import");
 
     Path list = Files.writeString(folder.resolve("list.csv"), "name,lat,lon\nFRI,46.78,7.22\n");
-    runSuccessfully("point load --data", north, list);
+    assertThat(runSuccessfully("point load --data", north, list).out()).contains("--airfields yes");
     runSuccessfully(
-        "point load --replace --data",
+        "point load --replace --airfields yes --data",
         north,
         Files.writeString(list, "name,lat,lon\nSPR,46.47,6.45\n"));
     runSuccessfully("point stretch --data", north, singleArgument("WIL G5 SPR"), "DCT");
+    runSuccessfully("point set --elevation 410m --data", north, "PAD", "4700N00800E");
+    runSuccessfully("point unmark --data", north, "PAD");
     assertThat(runForJson(north, "point list"))
-        .extracting(point -> point.get("name").asString())
-        .containsExactly("SPR", "WIL", "WIL G5 SPR");
+        .extracting(
+            point -> point.get("name").asString() + " " + point.path("airfield").asBoolean(false))
+        .containsExactly("PAD false", "SPR true", "WIL false", "WIL G5 SPR false");
 
     Path backup = folder.resolve("north.zip");
     Path restored = folder.resolve("restored");

@@ -8,6 +8,17 @@
 !{var list = PointPage.of(page);}
 <main class="page side" id="main">
   <div class="stack gap1">
+    @if(list.question() != null)
+      @template.part.pane("p-question", page.text("points.question"), body = @`
+        <p>${page.text("points.question-about", list.question().count(), list.question().names())}</p>
+        !{var answer = page.form(PointRequest.Mark.class);}
+        @template.part.form(answer, css = "row", body = @`
+          @template.part.hidden(answer, "list", list.question().list())
+          @template.part.button(answer, "airfield", "yes", page.text("points.answer-yes"))
+          @template.part.button(answer, "airfield", "no", page.text("points.answer-no"))
+        `)
+      `)
+    @endif
     <form method="get" action="${PointPage.PATH}" class="row">
       <label>${page.text("points.find")} <input name="find" value="${list.find()}" maxlength="60" dir="auto"></label>
       <button class="btn">${page.text("import.find-button")}</button>
@@ -18,16 +29,27 @@
       aside = page.text("points.count", list.count()),
       rows = @`
       @for(var point : list.points())
+        !{boolean isAirfield = Boolean.TRUE.equals(point.airfield());}
         <tr>
           <th scope="row"><a href="${list.correctionUrl(point)}">${Format.userText(point.name())}</a></th>
           <td class="wrap-ok">${Format.isolateValue(point.text())}</td>
+          <td>@if(isAirfield)${point.elevationFt() == null ? page.text("points.elevation-unknown") : page.text("points.elevation", point.elevationFt())}@endif</td>
           <td>${page.word("points.source", point.source())}, ${page.time(point.changed())}</td>
           <td>
-            !{var remove = page.form(PointRequest.Remove.class);}
-            @template.part.form(remove, explain = false, body = @`
-              @template.part.hidden(remove, "name", point.name())
-              <button class="btn">${page.text("points.remove")}</button>
-            `)
+            <div class="row">
+              !{var remove = page.form(PointRequest.Remove.class);}
+              @template.part.form(remove, explain = false, body = @`
+                @template.part.hidden(remove, "name", point.name())
+                <button class="btn">${page.text("points.remove")}</button>
+              `)
+              @if(!point.stretch())
+                !{var mark = page.form(PointRequest.Mark.class);}
+                @template.part.form(mark, explain = false, body = @`
+                  @template.part.hidden(mark, "name", point.name())
+                  @template.part.button(mark, "airfield", isAirfield ? "no" : "yes", page.text(isAirfield ? "points.unmark" : "points.mark"), css = "btn")
+                `)
+              @endif
+            </div>
           </td>
         </tr>
       @endfor
@@ -41,6 +63,10 @@
       @template.part.form(save, body = @`
         @template.part.field(save, "name", page.text("points.field.name"), max = 60, required = true, preset = chosen == null ? "" : chosen.name())
         @template.part.field(save, "position", page.text("points.field.position"), max = 200, required = true, preset = chosen == null ? "" : chosen.text())
+        !{boolean wasAirfield = chosen != null && Boolean.TRUE.equals(chosen.airfield());}
+        <label><input type="checkbox" name="${save.checkedFieldName("airfield")}" value="yes"
+                      checked="${save.fieldValue("airfield", wasAirfield ? "yes" : "").equals("yes")}"> ${page.text("points.field.airfield")}</label>
+        @template.part.field(save, "elevation", page.text("points.field.elevation"), max = 30, preset = chosen == null || chosen.elevationFt() == null ? "" : chosen.elevationFt() + " ft")
         <button class="btn go big">${page.text("points.save")}</button>
       `)
       !{var saveStretch = page.form(PointRequest.SaveStretch.class);}

@@ -7,6 +7,7 @@ import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
+import hotline.text.Sentence;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,8 +46,32 @@ public final class PointCommand {
   int set(
       @Mixin NodeOptions node,
       @Parameters(paramLabel = "NAME", description = "The name of the point.") String name,
-      @Parameters(paramLabel = "POSITION", description = "Its position.") String position) {
-    return node.submit(new PointRequest.Save(name, position));
+      @Parameters(paramLabel = "POSITION", description = "Its position.") String position,
+      @Option(names = "--airfield", description = "Mark it as an airfield.") boolean airfield,
+      @Option(
+              names = "--elevation",
+              paramLabel = "HEIGHT",
+              description = "Mark it as an airfield with this elevation, such as 1350ft.")
+          @Nullable String elevation) {
+    return node.submit(new PointRequest.Save(name, position, airfield ? true : null, elevation));
+  }
+
+  @Command(
+      description = "Marks a point as an airfield, at which routes take off and land.",
+      footer = "hotline point mark --data north Pibor")
+  int mark(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NAME", description = "Its name in the list.") String name) {
+    return node.submit(new PointRequest.Mark(name, null, true));
+  }
+
+  @Command(
+      description = "Makes an airfield an ordinary point again.",
+      footer = "hotline point unmark --data north Pibor")
+  int unmark(
+      @Mixin NodeOptions node,
+      @Parameters(paramLabel = "NAME", description = "Its name in the list.") String name) {
+    return node.submit(new PointRequest.Mark(name, null, false));
   }
 
   @Command(
@@ -89,9 +114,27 @@ public final class PointCommand {
               paramLabel = "NAME",
               description = "The encoding of a file that is not in Unicode, such as windows-1252.")
           @Nullable String encoding,
+      @Option(
+              names = "--airfields",
+              paramLabel = "yes|no",
+              description = "Whether the points are airfields, where the file does not say so.")
+          PointRequest.@Nullable AirfieldAnswer airfields,
       @Parameters(paramLabel = "FILE", description = "The list of points.") Path file) {
+    byte[] bytes = node.readFile(file, PointApi.FILE_BYTES_MAX);
     return node.submit(
-        new PointRequest.Load(node.readFile(file, PointApi.FILE_BYTES_MAX), replace, encoding));
+        _ -> new PointRequest.Load(bytes, replace, encoding, airfields),
+        (output, reply) -> {
+          if (asksAboutAirfields(reply.sentence())) {
+            output.printLine(
+                "To answer, repeat this command with --airfields yes or --airfields no.");
+          }
+        });
+  }
+
+  private static boolean asksAboutAirfields(Sentence text) {
+    return text.key().equals("points.ask-airfields")
+        || text.values().stream()
+            .anyMatch(it -> it instanceof Sentence part && asksAboutAirfields(part));
   }
 
   @Command(
@@ -118,12 +161,20 @@ public final class PointCommand {
     return all;
   }
 
+  private static String describeAirfield(ListedPoint point) {
+    if (!Boolean.TRUE.equals(point.airfield())) {
+      return "no";
+    }
+    return point.elevationFt() == null ? "yes" : point.elevationFt() + " ft";
+  }
+
   private static void print(Output output, List<ListedPoint> points) {
     Instant now = Instant.now();
     Table.of(points)
         .column("NAME", ListedPoint::name)
         .column("SOURCE", each -> each.source().name().toLowerCase(Locale.ROOT))
         .column("CHANGED", each -> QuantityText.formatTime(each.changed(), now))
+        .column("AIRFIELD", PointCommand::describeAirfield)
         .column("POSITION", ListedPoint::text)
         .print(output, "No points. \"hotline point set NAME POSITION\" adds one.");
   }

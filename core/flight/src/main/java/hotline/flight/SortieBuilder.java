@@ -9,7 +9,9 @@ import hotline.airspace.PathPoint;
 import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
+import hotline.airspace.typed.Airfield;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedHeight;
@@ -28,6 +30,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,8 +58,8 @@ public final class SortieBuilder {
   /** The speed in a circuit, which limits the turns after a take-off and before a landing. */
   private static final double CIRCUIT_KNOTS = 200;
 
-  /** The elevation of a base without terrain: from the lowest land to the highest airfield. */
-  private static final Level ANY_ELEVATION = new Level("-1500 ft AMSL", "15000 ft AMSL");
+  private static final String LOWEST_LAND = "-1500 ft AMSL";
+  private static final long HIGHEST_AIRFIELD_FEET = 15_000;
 
   /** The clauses of the terms that shape the volumes of a sortie. */
   public record Clauses(SeparationTerms separation, Planning planning, Limits limits) {
@@ -182,8 +185,7 @@ public final class SortieBuilder {
   /**
    * Adds a take-off, a landing, or a stop on the ground at the present position.
    *
-   * @param elevation the elevation above sea level, or null to take it from the terrain or, without
-   *     terrain, from the airport at this position
+   * @param elevation the elevation above sea level, or null to look it up
    */
   public SortieBuilder ground(int row, long durationUs, @Nullable String elevation) {
     requireAllowedDuration(durationUs);
@@ -193,12 +195,8 @@ public final class SortieBuilder {
     }
     Footprint field = BandReader.around(position);
     Optional<Heights> known =
-        elevation != null
-            ? Optional.of(convert(Level.of(elevation), field))
-            : Typed.of(() -> convert(new Level("GND", "1 ft AGL"), field))
-                .asOptional()
-                .or(() -> airportLevel().map(level -> convert(level, field)));
-    Heights heights = known.orElseGet(() -> convert(ANY_ELEVATION, field));
+        elevation != null ? Optional.of(convert(Level.of(elevation), field)) : findElevation(field);
+    Heights heights = known.orElseGet(() -> convert(possibleElevations(field), field));
     var leg = new Leg(row, true, position, Reference.GROUND, timeUs, timeUs + durationUs, 0);
     entries.add(new Entry(leg, 0, 0, known.isPresent(), List.of(), _ -> heights));
     if (durationUs > 0) {
@@ -214,11 +212,33 @@ public final class SortieBuilder {
     return this;
   }
 
-  private Optional<Level> airportLevel() {
-    return bands.input().gazetteer().stream()
-        .flatMapToInt(places -> places.airportElevationFtAt(position).stream())
-        .mapToObj(feet -> Level.of(feet + " ft AMSL"))
-        .findFirst();
+  /**
+   * Returns the elevation that the party has stated for this position, or else that of the terrain
+   * files, or else that of the airport.
+   */
+  private Optional<Heights> findElevation(Footprint field) {
+    Optional<Airfield> airfield = bands.input().airfieldAt(position);
+    Optional<Heights> listed =
+        airfield
+            .map(Airfield::elevationFt)
+            .map(feet -> convert(Level.of(feet + " ft AMSL"), field));
+    return airfield.filter(Airfield::isStated).isPresent()
+        ? listed
+        : Typed.of(() -> convert(new Level("GND", "1 ft AGL"), field))
+            .asOptional()
+            .or(() -> listed);
+  }
+
+  /** Returns the range of an unknown elevation, which reaches up to the estimated ground. */
+  private Level possibleElevations(Footprint field) {
+    EarthSurface earth = bands.surface();
+    OptionalLong highestMm =
+        earth == null ? OptionalLong.empty() : earth.estimateHighestGroundMm(field);
+    long feet =
+        highestMm.isPresent()
+            ? Math.ceilDiv(10 * highestMm.getAsLong(), Datum.TENTHS_OF_MM_PER_FOOT)
+            : HIGHEST_AIRFIELD_FEET;
+    return new Level(LOWEST_LAND, feet + " ft AMSL");
   }
 
   /** Returns whether the elevation of a base had to be assumed. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class GpxParser {
   static final long POINT_HEAP_BYTES = 128;
 
-  private static final double ELEVATION_MAX_M = 100_000;
+  static final double ELEVATION_MAX_M = 100_000;
   private static final double FEET_PER_METRE = 1 / 0.3048;
   private static final int LEVELS_MAX = 100;
   private static final int REMARK_LENGTH_MAX = 2_000;
@@ -218,7 +218,7 @@ final class GpxParser {
         : Position.ofDegrees(lat, lng);
   }
 
-  private static @Nullable Double numberOf(@Nullable String text, double magnitudeMax) {
+  static @Nullable Double numberOf(@Nullable String text, double magnitudeMax) {
     if (text == null || !NUMBER.matcher(text.strip()).matches()) {
       return null;
     }

@@ -29,7 +29,10 @@ public final class XmlPoints {
   private static final long UNZIPPED_BYTES_MAX = 64L << 20;
   private static final int ZIP_ENTRIES_MAX = 10_000;
 
-  private final List<PointRow> rows = new ArrayList<>();
+  /** An entry of the file, with the elevation that GPX gives it, or null. */
+  public record Entry(PointRow row, @Nullable Double elevationM) {}
+
+  private final List<Entry> rows = new ArrayList<>();
   private final BoundedXmlEvents events = new BoundedXmlEvents();
   private final int countMax;
 
@@ -43,7 +46,7 @@ public final class XmlPoints {
    *
    * @throws BadInput if the file is malformed, or has too many points
    */
-  public static Optional<List<PointRow>> read(byte[] bytes, int countMax) {
+  public static Optional<List<Entry>> read(byte[] bytes, int countMax) {
     var points = new XmlPoints(countMax);
     try {
       if (AirspaceFile.isZip(bytes)) {
@@ -106,6 +109,7 @@ public final class XmlPoints {
     int line = xml.getLocation().getLineNumber();
     Position position = isPlacemark ? null : GpxParser.positionOf(xml);
     var name = new StringBuilder();
+    var elevation = new StringBuilder();
     List<StringBuilder> coordinates = new ArrayList<>();
     Deque<String> open = new ArrayDeque<>(List.of(tag));
     for (StringBuilder target = null; !open.isEmpty(); ) {
@@ -113,7 +117,9 @@ public final class XmlPoints {
       if (event == XMLStreamConstants.START_ELEMENT) {
         String child = BoundedXmlEvents.tagName(xml);
         target = child.equals("name") && open.size() == 1 ? name : null;
-        if (child.equals("coordinates") && "Point".equals(open.peek())) {
+        if (child.equals("ele") && open.size() == 1) {
+          target = elevation;
+        } else if (child.equals("coordinates") && "Point".equals(open.peek())) {
           target = new StringBuilder();
           coordinates.add(target);
         }
@@ -127,13 +133,14 @@ public final class XmlPoints {
     }
     String text = name.toString().strip();
     if (isPlacemark && coordinates.size() != 1) {
-      add(PointRow.unusable(line, text, Sentence.of("points.not-a-point")));
+      add(PointRow.unusable(line, text, Sentence.of("points.not-a-point")), null);
     } else if (!tag.equals("rtept") || !text.isEmpty()) {
       Position at = isPlacemark ? positionOf(coordinates.getFirst().toString()) : position;
       add(
           at == null
               ? PointRow.unusable(line, text, Sentence.of("points.bad-position"))
-              : PointRow.at(line, text, at));
+              : PointRow.at(line, text, at),
+          GpxParser.numberOf(elevation.toString(), GpxParser.ELEVATION_MAX_M));
     }
   }
 
@@ -145,10 +152,10 @@ public final class XmlPoints {
         : null;
   }
 
-  private void add(PointRow row) {
+  private void add(PointRow row, @Nullable Double elevationM) {
     if (rows.size() == countMax) {
       throw new BadInput("import.too-many-items", countMax);
     }
-    rows.add(row);
+    rows.add(new Entry(row, elevationM));
   }
 }

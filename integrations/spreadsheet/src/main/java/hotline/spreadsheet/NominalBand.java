@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.airspace.Position;
+import hotline.airspace.typed.Airfield;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Typed;
 import hotline.api.input.SortieText;
@@ -60,10 +61,7 @@ public record NominalBand(double floorFeet, double ceilingFeet) {
       var base = new Position(sortie.routeLatLng().get(2 * i), sortie.routeLatLng().get(2 * i + 1));
       Optional<Double> elevation =
           typed.get().isEmpty()
-              ? input.gazetteer().stream()
-                  .flatMapToInt(places -> places.airportElevationFtAt(base).stream())
-                  .mapToObj(feet -> (double) feet)
-                  .findFirst()
+              ? input.airfieldAt(base).map(Airfield::elevationFt).map(Integer::doubleValue)
               : feetOf(typed.get());
       // A row has the level of the leg that reaches it.
       rows.subList(i, Math.min(rows.size(), i + 2)).stream()

@@ -248,7 +248,7 @@ public abstract class FakeFeatures
       @Override
       public PointPage listedPoints(String find, int offset, int limit) {
         return new PointPage(
-            listedPoints.size(), listedPoints.stream().skip(offset).limit(limit).toList());
+            listedPoints.size(), listedPoints.stream().skip(offset).limit(limit).toList(), null);
       }
 
       @Override

@@ -91,11 +91,34 @@ public record InputReader(
    */
   public InputReader withOwnPoints(
       Function<String, List<Position>> ownPoints, @Nullable Predicate<Position> isInArea) {
+    return withOwnPoints(ownPoints, isInArea, this::airfieldAt);
+  }
+
+  /**
+   * Returns a reader like {@link #withOwnPoints(Function, Predicate)}, for a party that also has
+   * airfields of its own.
+   *
+   * @param airfields answers {@link #airfieldAt}, also for the airports of the gazetteer
+   */
+  public InputReader withOwnPoints(
+      Function<String, List<Position>> ownPoints,
+      @Nullable Predicate<Position> isInArea,
+      Function<Position, Optional<Airfield>> airfields) {
     if (!(points instanceof NamedPoints named)) {
       throw new IllegalStateException("the reader has no gazetteer");
     }
     return new InputReader(
-        nowUs, named.with(new NamedPoints.Party(ownPoints, isInArea)), datumMarginFeet);
+        nowUs, named.with(new NamedPoints.Party(ownPoints, isInArea, airfields)), datumMarginFeet);
+  }
+
+  /** Returns the airport of the gazetteer, or the party's own airfield, at a position. */
+  public Optional<Airfield> airfieldAt(Position position) {
+    return points instanceof NamedPoints named ? named.airfieldAt(position) : Optional.empty();
+  }
+
+  /** Returns whether {@link #airfieldAt} finds an airfield. */
+  public boolean isAirfield(Position position) {
+    return airfieldAt(position).isPresent();
   }
 
   /** Returns the position near which a search of the gazetteer should look first, if any. */

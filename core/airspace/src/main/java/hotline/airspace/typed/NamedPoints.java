@@ -43,7 +43,10 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
   private static final long OWN_POINT_RANGE_MM = 1_000 * TypedDistance.NAUTICAL_MILE_MM;
 
   /** See {@link InputReader#withOwnPoints}. */
-  record Party(Function<String, List<Position>> points, @Nullable Predicate<Position> isInArea) {}
+  record Party(
+      Function<String, List<Position>> points,
+      @Nullable Predicate<Position> isInArea,
+      Function<Position, Optional<Airfield>> airfields) {}
 
   /** One meaning of a name, and the text that denotes it alone. */
   private record Candidate(Position position, Supplier<String> text, CharSequence title) {}
@@ -102,6 +105,12 @@ final class NamedPoints extends AbstractList<Map.Entry<String, Position>> {
 
   List<Position> ownPointsNamed(String name) {
     return party == null ? List.of() : party.points().apply(name);
+  }
+
+  Optional<Airfield> airfieldAt(Position position) {
+    return party == null
+        ? Airfield.ofAirportAt(position, gazetteer)
+        : party.airfields().apply(position);
   }
 
   boolean isLocal(Position position) {

@@ -2,7 +2,6 @@ package hotline.safetynet.flight;
 
 import hotline.airspace.Position;
 import hotline.traffic.track.Track;
-import java.util.List;
 import java.util.OptionalInt;
 
 /** Knows where aircraft can land. An implementation must not block. */
@@ -15,18 +14,6 @@ public interface Airfields {
    * is none.
    */
   OptionalInt elevationFtNear(Position position, double rangeNm);
-
-  /** Returns these airfields and the given bases. Near a base, the lowest base applies. */
-  default Airfields with(List<Base> bases) {
-    return (position, rangeNm) -> {
-      OptionalInt lowest =
-          bases.stream()
-              .filter(each -> each.isWithin(rangeNm, position))
-              .mapToInt(Base::elevationFt)
-              .min();
-      return lowest.isPresent() ? lowest : elevationFtNear(position, rangeNm);
-    };
-  }
 
   /** Returns whether a trusted track is descending slowly and is low near an airfield. */
   default boolean isLanding(Track track) {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * out the others, because nothing else says which number is the latitude.
  */
 enum HeaderlessFormat {
-  SEEYOU("SeeYou", "name code country lat lon"),
-  LITTLE_NAVMAP("Little Navmap", "type name ident lat lon"),
+  SEEYOU("SeeYou", "name code country lat lon", "elev style"),
+  LITTLE_NAVMAP("Little Navmap", "type name ident lat lon", "elevation_ft"),
   /** ForeFlight's {@code user_waypoints.csv} and Garmin's {@code user.wpt}. */
   USER_WAYPOINTS("ForeFlight, Garmin", "name description lat lon"),
   /** GPSBabel's CSV differs only in the order of the two numbers. */
@@ -39,8 +39,14 @@ enum HeaderlessFormat {
 
   final String program;
   private final String columns;
+  private final String optionalColumns;
 
   HeaderlessFormat(String program, String columns) {
+    this(program, columns, "");
+  }
+
+  HeaderlessFormat(String program, String columns, String optionalColumns) {
+    this.optionalColumns = optionalColumns;
     this.program = program;
     this.columns = columns;
   }
@@ -97,6 +103,10 @@ enum HeaderlessFormat {
 
   private List<String> headings() {
     return List.of(columns.split(" ", -1));
+  }
+
+  SiteColumns siteColumnsFor(List<List<String>> rows) {
+    return SiteColumns.of(List.of((columns + " " + optionalColumns).split(" ", -1)), rows);
   }
 
   /** Returns the headings, with one for each further column that most rows have. */

@@ -24,10 +24,12 @@ import org.apache.commons.csv.CSVFormat;
  * A list of points as delimited text.
  *
  * @param rows every row below the headings, including those that cannot be used
+ * @param sites what each of those rows says about its ground
  * @param secondNames the second name of each point that has one, by its line
  * @param note how a list without the usual headings was read; otherwise empty
  */
-public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, Sentence note) {
+public record PointTable(
+    List<PointRow> rows, List<Site> sites, Map<Integer, String> secondNames, Sentence note) {
   private static final int TITLE_ROWS_MAX = 100;
   private static final int LINES_MAX = 10 * PointApi.FILE_ROWS_MAX;
   private static final List<Character> SEPARATORS = List.of('\t', ';', ',', '|');
@@ -60,7 +62,12 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
         if (layout.isPresent()) {
           var records = new ListRecords(lines, separator, start.get(i).line());
           var _ = records.next(_ -> false);
-          return readRows(records, layout.get(), start.get(i).cells(), layout.get().note);
+          return readRows(
+              records,
+              layout.get(),
+              SiteColumns.of(start.get(i).cells(), below),
+              start.get(i).cells(),
+              layout.get().note);
         }
       }
     }
@@ -78,6 +85,7 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
         return readRows(
             new ListRecords(lines, separator, 1),
             layout.get().ragged(),
+            format.siteColumnsFor(sample),
             List.of(),
             Sentence.of("points.read-as", format.program));
       }
@@ -98,7 +106,12 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
   }
 
   private static PointTable readRows(
-      ListRecords records, ListLayout first, List<String> headings, Sentence note) {
+      ListRecords records,
+      ListLayout first,
+      SiteColumns siteColumns,
+      List<String> headings,
+      Sentence note) {
+    List<Site> sites = new ArrayList<>();
     List<PointRow> rows = new ArrayList<>();
     List<List<String>> names = new ArrayList<>();
     Map<Integer, String> secondNames = new HashMap<>();
@@ -134,11 +147,12 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
       }
       rows.add(row);
       names.add(given);
+      sites.add(siteColumns.read(record.cells()));
       if (layout.hasNameAndCode(record.cells())) {
         secondNames.put(record.line(), given.get(1));
       }
     }
-    return new PointTable(chooseNames(rows, names), secondNames, note);
+    return new PointTable(chooseNames(rows, names), sites, secondNames, note);
   }
 
   private static boolean mayBeHeading(String cell) {
@@ -177,7 +191,8 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
 
   /** Writes a list in UTF-8, with the byte order mark that spreadsheet programs need. */
   public static byte[] write(List<ListedPoint> points) {
-    var csv = new StringBuilder("\uFEFFname,position,via,source,changed\r\n");
+    var csv =
+        new StringBuilder("\uFEFFname,position,via,source,changed,airfield,elevation (ft)\r\n");
     for (ListedPoint each : points) {
       csv.append(
               CSVFormat.RFC4180.format(
@@ -185,7 +200,11 @@ public record PointTable(List<PointRow> rows, Map<Integer, String> secondNames, 
                   each.stretch() ? "" : each.text(),
                   each.stretch() ? each.text() : "",
                   each.source().name().toLowerCase(Locale.ROOT),
-                  each.changed()))
+                  each.changed(),
+                  each.stretch()
+                      ? ""
+                      : each.airfield() == null ? "?" : each.airfield() ? "yes" : "no",
+                  each.elevationFt() == null ? "" : each.elevationFt()))
           .append("\r\n");
     }
     return csv.toString().getBytes(StandardCharsets.UTF_8);

@@ -72,6 +72,7 @@ final class WatchWiring implements Closeable {
             base.keepOuts());
     var feeds = new Feeds(clock, threads, base.environment().feedDriver(), connectors::trackRelay);
     traffic = new LiveTraffic(feeds, clock, threads, base.warnings(), base.changes()::increment);
+    traffic.setPointSource(base.points()::current);
     dangers =
         resources.register(
             new DangerRecorder(

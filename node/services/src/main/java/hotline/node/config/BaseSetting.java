@@ -1,18 +1,16 @@
 package hotline.node.config;
 
+import static hotline.api.query.PointApi.ELEVATION_MAX_FT;
+import static hotline.api.query.PointApi.ELEVATION_MIN_FT;
 import static hotline.node.base.SettingChecks.require;
 
 import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
-import hotline.safetynet.flight.Base;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One table of the setting {@code bases}, as it is written in the file. */
 record BaseSetting(@Nullable String position, @Nullable String elevation) {
-  private static final int ELEVATION_MIN_FT = -1_500;
-  private static final int ELEVATION_MAX_FT = 20_000;
-
   Base toBase(String name) {
     String key = "bases: " + name;
     if (position == null || elevation == null) {
@@ -23,6 +21,7 @@ record BaseSetting(@Nullable String position, @Nullable String elevation) {
         feet >= ELEVATION_MIN_FT && feet <= ELEVATION_MAX_FT,
         key + ": elevation: must be from " + ELEVATION_MIN_FT + "ft to " + ELEVATION_MAX_FT + "ft");
     return new Base(
+        name,
         parse(key + ": position", "6.79N 33.13E", () -> TypedPosition.position(position)),
         (int) feet);
   }

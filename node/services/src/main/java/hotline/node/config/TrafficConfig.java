@@ -3,7 +3,6 @@ package hotline.node.config;
 import static hotline.node.base.SettingChecks.require;
 
 import hotline.airspace.Minima;
-import hotline.safetynet.flight.Base;
 import hotline.safetynet.flight.ConformanceLimits;
 import hotline.safetynet.picture.WatchSettings;
 import java.util.List;

@@ -10,6 +10,7 @@ import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.SortieText;
 import hotline.api.query.PointApi;
 import hotline.api.query.PointApi.PointSource;
+import hotline.node.config.Base;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -18,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A named point, or a stretch of airway between two points. The node stores this record as JSON, so
@@ -26,9 +28,20 @@ import java.util.stream.Collectors;
  * @param name for a stretch, its first point, its airway and its last point, as in {@code WIL G5
  *     FRI}
  * @param positions the position of a point, or the bends of a stretch, which may have none
+ * @param airfield whether the point is an airfield, or null if nobody has said so yet
+ * @param elevationFt the elevation above sea level, or null; it is used only for an airfield
  */
 public record ListedPlace(
-    String name, boolean isStretch, List<Position> positions, PointSource source, Instant changed) {
+    String name,
+    boolean isStretch,
+    List<Position> positions,
+    PointSource source,
+    Instant changed,
+    @Nullable Boolean airfield,
+    @Nullable Integer elevationFt) {
+  /** The time of change that identifies a base of the settings. Such an entry is never stored. */
+  private static final Instant IN_SETTINGS = Instant.MIN;
+
   private static final int BENDS_MAX = 40;
   private static final int QUOTED_LENGTH_MAX = 60;
 
@@ -57,7 +70,18 @@ public record ListedPlace(
     if (position.equals(new Position(0, 0))) {
       throw new BadInput("points.zero");
     }
-    return new ListedPlace(plain, false, List.of(position), source, now);
+    return new ListedPlace(plain, false, List.of(position), source, now, null, null);
+  }
+
+  static ListedPlace of(Base base) {
+    return new ListedPlace(
+        base.name(),
+        false,
+        List.of(base.position()),
+        PointSource.TYPED,
+        IN_SETTINGS,
+        true,
+        base.elevationFt());
   }
 
   static boolean canNamePoint(String name) {
@@ -87,7 +111,30 @@ public record ListedPlace(
         true,
         TypedRoute.resolveIdentifiers(bends, input).stream().map(input::position).toList(),
         source,
-        now);
+        now,
+        null,
+        null);
+  }
+
+  /** Returns this point with another mark and elevation. A stretch is returned as it is. */
+  public ListedPlace withSite(@Nullable Boolean isAirfield, @Nullable Integer feet) {
+    return isStretch
+        ? this
+        : new ListedPlace(name, false, positions, source, changed, isAirfield, feet);
+  }
+
+  /** Returns this entry with the source and the time of change of another. */
+  public ListedPlace withOriginOf(ListedPlace other) {
+    return new ListedPlace(
+        name, isStretch, positions, other.source, other.changed, airfield, elevationFt);
+  }
+
+  public boolean servesAsAirfield() {
+    return Boolean.TRUE.equals(airfield);
+  }
+
+  public boolean comesFromSettings() {
+    return changed.equals(IN_SETTINGS);
   }
 
   private static String quote(String name) {
@@ -105,6 +152,9 @@ public record ListedPlace(
 
   /** Says how and when the entry came into the list. */
   public Sentence describeOrigin() {
+    if (comesFromSettings()) {
+      return Sentence.of("points.origin-settings");
+    }
     return Sentence.of(
         "points.origin",
         Sentence.displayNameOf("points.source", source),

@@ -2,11 +2,14 @@ package hotline.node.points;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.Typed;
+import hotline.airspace.typed.TypedDistance;
 import hotline.api.query.PointApi;
 import hotline.api.query.PointApi.PointSource;
+import hotline.node.config.Base;
 import hotline.text.BadInput;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,6 +23,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +38,7 @@ public final class PointList {
   public static final PointList EMPTY = new PointList(new TreeMap<>());
 
   /** Stands for a list that cannot be read, and that may therefore contain any name. */
-  static final PointList UNKNOWN = new PointList(new TreeMap<>());
+  static final PointList UNKNOWN = new PointList(new TreeMap<>(), List.of(), true);
 
   private static final int STRETCHES_MAX = 5_000;
 
@@ -46,7 +50,17 @@ public final class PointList {
 
   private static final Pattern ACCENT = Pattern.compile("\\p{M}");
 
+  /** A point that is corrected by no more than this keeps its elevation. */
+  private static final long SAME_GROUND_MM = TypedDistance.NAUTICAL_MILE_MM;
+
   private final SortedMap<String, List<ListedPlace>> placesByName;
+  private final List<Base> bases;
+  private final Map<String, List<ListedPlace>> basesByName;
+  private final boolean isUnknown;
+  private final KnownAirfields airfields;
+
+  /** The latest result of {@link #withBases}. Caches rely on getting the same instance again. */
+  private volatile @Nullable PointList extended;
 
   /** Built on first use, because a party that types names seldom looks up a position. */
   private volatile @Nullable NavigableMap<Long, List<ListedPlace>> pointsByLatitude;
@@ -54,7 +68,37 @@ public final class PointList {
   private volatile @Nullable List<Position> region;
 
   private PointList(SortedMap<String, List<ListedPlace>> placesByName) {
+    this(placesByName, List.of(), false);
+  }
+
+  private PointList(
+      SortedMap<String, List<ListedPlace>> placesByName, List<Base> bases, boolean isUnknown) {
     this.placesByName = placesByName;
+    this.bases = bases;
+    this.isUnknown = isUnknown;
+    basesByName =
+        bases.stream().map(ListedPlace::of).collect(Collectors.groupingBy(it -> fold(it.name())));
+    airfields = new KnownAirfields(points().filter(ListedPlace::servesAsAirfield).toList());
+  }
+
+  /**
+   * Returns this list with the bases of the settings, for looking up places. A base has its name
+   * unless an entry of the list has it. {@link #search} omits the bases, so they are never stored.
+   */
+  public PointList withBases(List<Base> configured) {
+    if (configured.equals(bases)) {
+      return this;
+    }
+    PointList list = extended;
+    if (list == null || !list.bases.equals(configured)) {
+      list = new PointList(placesByName, configured, isUnknown);
+      extended = list;
+    }
+    return list;
+  }
+
+  public KnownAirfields airfields() {
+    return airfields;
   }
 
   private static String fold(String name) {
@@ -73,7 +117,38 @@ public final class PointList {
 
   /** Returns the points and stretches that have a name. */
   public List<ListedPlace> named(String name) {
-    return placesByName.isEmpty() ? List.of() : placesByName.getOrDefault(fold(name), List.of());
+    if (placesByName.isEmpty() && bases.isEmpty()) {
+      return List.of();
+    }
+    String key = fold(name);
+    return placesByName.getOrDefault(key, basesByName.getOrDefault(key, List.of()));
+  }
+
+  /**
+   * Completes a new entry from the point that it replaces, so that correcting a position or loading
+   * a list again does not remove a mark. The elevation is kept only if the point has hardly moved.
+   */
+  public ListedPlace complete(ListedPlace next) {
+    List<ListedPlace> before = named(next.name()).stream().filter(it -> !it.isStretch()).toList();
+    if (next.isStretch() || before.isEmpty()) {
+      return next;
+    }
+    ToLongFunction<ListedPlace> distanceMm =
+        it -> it.positions().getFirst().distanceMm(next.positions().getFirst());
+    ListedPlace nearest = Collections.min(before, Comparator.comparingLong(distanceMm));
+    return next.withSite(
+        next.airfield() == null ? nearest.airfield() : next.airfield(),
+        next.elevationFt() == null && distanceMm.applyAsLong(nearest) <= SAME_GROUND_MM
+            ? nearest.elevationFt()
+            : next.elevationFt());
+  }
+
+  /** Returns a list in which the points that meet a condition are airfields, or are not. */
+  public PointList withMarks(Predicate<ListedPlace> condition, boolean isAirfield) {
+    return EMPTY.with(
+        search("").stream()
+            .map(it -> condition.test(it) ? it.withSite(isAirfield, it.elevationFt()) : it)
+            .toList());
   }
 
   /**
@@ -83,7 +158,7 @@ public final class PointList {
    *     for a town or any other place
    */
   public List<Position> positionsOf(String name) {
-    if (equals(UNKNOWN) && ListedPlace.canNamePoint(name.replaceAll("[\\s\\h]+", " ").strip())) {
+    if (isUnknown && ListedPlace.canNamePoint(name.replaceAll("[\\s\\h]+", " ").strip())) {
       throw new BadInput("points.name-unconfirmed", name);
     }
     return named(name).stream()
@@ -163,7 +238,9 @@ public final class PointList {
   }
 
   private Stream<ListedPlace> points() {
-    return placesByName.values().stream().flatMap(List::stream).filter(each -> !each.isStretch());
+    return Stream.concat(placesByName.values().stream(), basesByName.values().stream())
+        .flatMap(List::stream)
+        .filter(each -> !each.isStretch());
   }
 
   /** Returns a stretch in the direction of flight, whichever direction the list has. */
@@ -174,7 +251,13 @@ public final class PointList {
             findStretch(String.join(" ", to, airway, from))
                 .map(it ->
                     new ListedPlace(
-                        name, true, it.positions().reversed(), it.source(), it.changed())));
+                        name,
+                        true,
+                        it.positions().reversed(),
+                        it.source(),
+                        it.changed(),
+                        null,
+                        null)));
   }
 
   private Optional<ListedPlace> findStretch(String name) {

@@ -3,6 +3,7 @@ package hotline.api.query;
 import hotline.api.view.traffic.EncounterViews;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries of the party's private list of named points and stretches of airway. A list that cannot
@@ -14,6 +15,9 @@ public interface PointApi {
 
   /** The number of positions that one name can have. */
   int NAMESAKES_MAX = 50;
+
+  int ELEVATION_MIN_FT = -1_500;
+  int ELEVATION_MAX_FT = 20_000;
 
   int FILE_ROWS_MAX = 120_000;
   int FILE_BYTES_MAX = 16 << 20;
@@ -51,14 +55,30 @@ public interface PointApi {
    * A part of the list.
    *
    * @param count the number of entries that match, on all pages
+   * @param question the latest loaded list of which nobody has said whether it holds airfields
    */
-  record PointPage(int count, List<ListedPoint> points) {}
+  record PointPage(int count, List<ListedPoint> points, @Nullable AirfieldQuestion question) {}
+
+  /**
+   * The points of one loaded list that may be airfields.
+   *
+   * @param list identifies these points in the answer
+   * @param names the first few names
+   */
+  record AirfieldQuestion(String list, int count, List<String> names) {}
 
   /**
    * A point, or a stretch of airway.
    *
    * @param text the position of a point or the bends of a stretch, as they can be typed
+   * @param airfield whether the point is an airfield, or null if nobody has said so yet
    */
   record ListedPoint(
-      String name, boolean stretch, String text, PointSource source, Instant changed) {}
+      String name,
+      boolean stretch,
+      String text,
+      PointSource source,
+      Instant changed,
+      @Nullable Boolean airfield,
+      @Nullable Integer elevationFt) {}
 }

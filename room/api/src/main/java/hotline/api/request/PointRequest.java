@@ -10,13 +10,39 @@ import org.jspecify.annotations.Nullable;
  * nothing to other parties, and move no declared flight. An entry replaces all others of its name.
  */
 public sealed interface PointRequest extends Request {
-  /** Adds or corrects a point. */
+  /**
+   * Adds or corrects a point.
+   *
+   * @param airfield whether it is an airfield; if null, it is one if an elevation is given or if it
+   *     was one before
+   * @param elevation its elevation with a unit; if this and {@code airfield} are both null, a point
+   *     that has hardly moved keeps its elevation
+   */
   @Operation(
       path = "/points",
       summary = "Add or correct one of this party's points",
       right = Right.SPEAK)
   record Save(
-      @InForm(as = Quantity.WORDS) String name, @InForm(as = Quantity.PLACE) String position)
+      @InForm(as = Quantity.WORDS) String name,
+      @InForm(as = Quantity.PLACE) String position,
+      @Nullable Boolean airfield,
+      @Nullable String elevation)
+      implements PointRequest {
+    public Save(String name, String position) {
+      this(name, position, null, null);
+    }
+  }
+
+  /**
+   * Says whether points are airfields. Exactly one of {@code name} and {@code list} is given.
+   *
+   * @param list the list of an {@link PointApi.AirfieldQuestion}
+   */
+  @Operation(
+      path = "/points/mark",
+      summary = "Say whether a point, or the points of a loaded list, are airfields",
+      right = Right.SPEAK)
+  record Mark(@Nullable String name, @Nullable String list, boolean airfield)
       implements PointRequest {}
 
   /**
@@ -52,8 +78,20 @@ public sealed interface PointRequest extends Request {
       @InQuery("Whether to remove the entries that earlier files brought, and this one lacks")
           @Nullable Boolean replace,
       @InQuery("The encoding of a file that is not in Unicode, such as windows-1252")
-          @Nullable String encoding)
-      implements PointRequest {}
+          @Nullable String encoding,
+      @InQuery("Whether the points are airfields, where the file does not say so itself")
+          @Nullable AirfieldAnswer airfields)
+      implements PointRequest {
+    public Load(byte[] bytes, @Nullable Boolean replace, @Nullable String encoding) {
+      this(bytes, replace, encoding, null);
+    }
+  }
+
+  /** Whether a list holds airfields. It is no boolean, because a form cannot omit a boolean. */
+  enum AirfieldAnswer {
+    YES,
+    NO
+  }
 
   /**
    * Moves answers of an import's review into the list.

@@ -3,6 +3,7 @@ package hotline.console.notice;
 import com.google.common.geometry.S2LatLng;
 import hotline.api.RefusedException;
 import hotline.api.input.TypedInput;
+import hotline.api.query.PointApi.AirfieldQuestion;
 import hotline.api.query.PointApi.ListedPoint;
 import hotline.api.view.ImportViews.PlaceQuestion;
 import hotline.console.page.PageContext;
@@ -16,10 +17,16 @@ import org.jspecify.annotations.Nullable;
  * The data for the page that lists and corrects the party's own points.
  *
  * @param count the number of entries that match the search, on all pages
+ * @param question the open question whether a loaded list holds airfields, or null
  * @param problem why the list cannot be read, or null
  */
 public record PointPage(
-    List<ListedPoint> points, int count, String find, int offset, @Nullable Sentence problem) {
+    List<ListedPoint> points,
+    int count,
+    String find,
+    int offset,
+    @Nullable AirfieldQuestion question,
+    @Nullable Sentence problem) {
   public static final String PATH = "/points";
   public static final String CSV_PATH = "/points/points.csv";
 
@@ -53,9 +60,9 @@ public record PointPage(
             TypedInput.tryParseInteger(page.submittedValue("skip")).orElse(0L), 0, 1_000_000);
     try {
       var found = page.api().points().listedPoints(find, offset, ROWS_PER_PAGE);
-      return new PointPage(found.points(), found.count(), find, offset, null);
+      return new PointPage(found.points(), found.count(), find, offset, found.question(), null);
     } catch (RefusedException e) {
-      return new PointPage(List.of(), 0, find, 0, e.reply().sentence());
+      return new PointPage(List.of(), 0, find, 0, null, e.reply().sentence());
     }
   }
 

@@ -2,7 +2,6 @@ package hotline.node.service.change;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
-import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
@@ -19,6 +18,7 @@ import hotline.line.rule.Refusals;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
 import hotline.node.own.PrivateStore;
+import hotline.node.points.ListedPlace;
 import hotline.node.service.common.SigningContext;
 import hotline.node.service.common.StatementService;
 import hotline.node.service.declare.PlanningService;
@@ -27,7 +27,6 @@ import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.WaitingNotices;
 import hotline.node.service.sortie.SortieSteps;
 import hotline.safetynet.flight.AircraftIdentifiers;
-import hotline.safetynet.flight.Base;
 import hotline.safetynet.flight.LastSeen;
 import hotline.safetynet.flight.PositionFix;
 import hotline.safetynet.flight.Strip;
@@ -37,7 +36,6 @@ import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +45,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Declares and activates a sortie for an aircraft of this party that is in the air without a
@@ -56,7 +53,6 @@ import java.util.stream.Stream;
  */
 public final class ScrambleService {
   private static final long SECOND_US = 1_000_000;
-  private static final long NM_MM = TypedDistance.NAUTICAL_MILE_MM;
 
   /** A flight that begins within this time may be the one that the aircraft is flying. */
   private static final long DUE_US = 3_600 * SECOND_US;
@@ -77,10 +73,10 @@ public final class ScrambleService {
 
   private static final long RATE_MAX = 3_000;
 
-  /** How far a named base may be from where the aircraft has stood, or else from where it is. */
-  private static final long SAME_FIELD_MM = 3 * NM_MM;
+  /** How far an own airfield may be from where the aircraft has stood, or else from where it is. */
+  private static final double SAME_FIELD_NM = 3;
 
-  private static final long NEAREST_BASE_MM = 30 * NM_MM;
+  private static final double NEAREST_BASE_NM = 30;
 
   private final SigningContext context;
   private final PrivateStore store;
@@ -245,16 +241,26 @@ public final class ScrambleService {
     return steps.toRoute();
   }
 
-  /** Returns the landing where the aircraft has last stood, or else at the nearest named base. */
+  /**
+   * Returns the landing where the aircraft has last stood, or else at the party's nearest airfield.
+   * A base of the settings is preferred, because a loaded list can hold every field of a country.
+   */
   private Optional<Row> landingOf(Strip strip, Position now) {
     Optional<Position> stood = Optional.ofNullable(strip.ground()).map(PositionFix::position);
     Position near = stood.orElse(now);
-    long reachMm = stood.isPresent() ? SAME_FIELD_MM : NEAREST_BASE_MM;
-    Stream<Base> bases = context.config().traffic().bases().stream();
-    return bases
-        .filter(it -> it.position().distanceMm(near) <= reachMm)
-        .min(Comparator.comparingLong(it -> it.position().distanceMm(near)))
-        .map(it -> landingAt(it.position(), it.elevationFt() + " ft AMSL"))
+    List<ListedPlace> own =
+        context
+            .ownPoints()
+            .airfields()
+            .ownNear(near, stood.isPresent() ? SAME_FIELD_NM : NEAREST_BASE_NM);
+    return own.stream()
+        .filter(ListedPlace::comesFromSettings)
+        .findFirst()
+        .or(() -> own.stream().findFirst())
+        .map(it ->
+            landingAt(
+                it.positions().getFirst(),
+                it.elevationFt() == null ? "" : it.elevationFt() + " ft AMSL"))
         .or(() -> stood.map(it -> landingAt(it, "")));
   }
 

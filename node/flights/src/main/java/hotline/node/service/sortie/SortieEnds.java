@@ -57,12 +57,7 @@ final class SortieEnds {
   }
 
   private static boolean isOpen(Row end, Position position, InputReader input) {
-    return !isOnGround(end)
-        && end.find(Item.AIRBORNE).isEmpty()
-        && input
-            .gazetteer()
-            .filter(it -> it.airportElevationFtAt(position).isPresent())
-            .isPresent();
+    return !isOnGround(end) && end.find(Item.AIRBORNE).isEmpty() && input.isAirfield(position);
   }
 
   private static boolean isOnGround(Row row) {

@@ -11,6 +11,7 @@ import hotline.node.points.ListedPlace;
 import hotline.node.points.PointList;
 import hotline.node.service.imports.EncodingMemory;
 import hotline.spreadsheet.points.PointTable;
+import hotline.spreadsheet.points.Site;
 import hotline.text.BadInput;
 import hotline.text.EncodedText;
 import hotline.text.Sentence;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,14 +75,17 @@ record PointFile(List<ListedPlace> places, Sentence notes) {
   static PointFile read(byte[] unicode, Instant now) {
     PointTable table =
         XmlPoints.read(unicode, PointApi.FILE_ROWS_MAX)
-            .map(rows -> new PointTable(rows, Map.of(), Sentence.EMPTY))
+            .map(PointFile::toTable)
             .orElseGet(() -> PointTable.read(unicode));
     List<PointRow> unusable = new ArrayList<>();
     List<Map.Entry<PointRow, ListedPlace>> read = new ArrayList<>();
-    for (PointRow row : table.rows()) {
-      Optional<ListedPlace> second = underSecondName(row, table, now);
+    for (int i = 0; i < table.rows().size(); i++) {
+      PointRow row = table.rows().get(i);
+      Site site = table.sites().get(i);
+      UnaryOperator<ListedPlace> withSite = it -> it.withSite(site.airfield(), site.elevationFt());
+      Optional<ListedPlace> second = underSecondName(row, table, now).map(withSite);
       try {
-        read.add(Map.entry(row, toPlace(row, now)));
+        read.add(Map.entry(row, withSite.apply(toPlace(row, now))));
       } catch (BadInput e) {
         if (second.isEmpty()) {
           unusable.add(PointRow.unusable(row.line(), row.name(), e.sentence()));
@@ -105,6 +110,16 @@ record PointFile(List<ListedPlace> places, Sentence notes) {
       throw new BadInput(Sentence.of("points.empty-file").followedBy(describe(unusable)));
     }
     return new PointFile(places, table.note().followedBy(describe(unusable)));
+  }
+
+  private static PointTable toTable(List<XmlPoints.Entry> entries) {
+    return new PointTable(
+        entries.stream().map(XmlPoints.Entry::row).toList(),
+        entries.stream()
+            .map(it -> new Site(null, Site.elevationFtOfMetres(it.elevationM())))
+            .toList(),
+        Map.of(),
+        Sentence.EMPTY);
   }
 
   /** Returns the point of a row under its second name, if it has one that is usable and differs. */

@@ -16,6 +16,7 @@ import hotline.node.points.PointStore;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.imports.ImportService;
 import hotline.spreadsheet.points.PointTable;
+import hotline.spreadsheet.points.Site;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.Instant;
@@ -52,14 +53,23 @@ public final class PointService implements PointApi {
 
   @Override
   public PointPage listedPoints(String find, int offset, int limit) {
-    List<ListedPlace> found = store.load().search(find);
+    PointList list = store.load();
+    List<ListedPlace> found = list.search(find);
     return new PointPage(
-        found.size(), found.stream().skip(offset).limit(limit).map(PointService::toView).toList());
+        found.size(),
+        found.stream().skip(offset).limit(limit).map(PointService::toView).toList(),
+        AirfieldMarks.questionIn(list).orElse(null));
   }
 
   private static ListedPoint toView(ListedPlace each) {
     return new ListedPoint(
-        each.name(), each.isStretch(), each.text(), each.source(), each.changed());
+        each.name(),
+        each.isStretch(),
+        each.text(),
+        each.source(),
+        each.changed(),
+        each.airfield(),
+        each.elevationFt());
   }
 
   @Override
@@ -73,10 +83,8 @@ public final class PointService implements PointApi {
     try {
       return Reply.ok(
           switch (request) {
-            case PointRequest.Save(String name, String position) ->
-                save(
-                    List.of(
-                        ListedPlace.point(name, input.position(position), PointSource.TYPED, now)));
+            case PointRequest.Save point -> savePoint(point, input, now);
+            case PointRequest.Mark mark -> AirfieldMarks.mark(mark, store);
             case PointRequest.SaveStretch(String name, String via) ->
                 save(List.of(ListedPlace.stretch(name, via, input, PointSource.TYPED, now)));
             case PointRequest.Remove(String name) -> remove(name);
@@ -99,9 +107,33 @@ public final class PointService implements PointApi {
     }
   }
 
+  private Sentence savePoint(PointRequest.Save request, InputReader input, Instant now) {
+    Integer feet = request.elevation() == null ? null : Site.elevationFtOf(request.elevation());
+    if (feet == null && request.elevation() != null) {
+      throw new BadInput("points.bad-elevation", ELEVATION_MIN_FT, ELEVATION_MAX_FT);
+    }
+    ListedPlace typed =
+        ListedPlace.point(
+            request.name(), input.position(request.position()), PointSource.TYPED, now);
+    ListedPlace inherited = store.load().complete(typed);
+    ListedPlace point =
+        request.airfield() == null && feet == null
+            ? inherited
+            : typed.withSite(!Boolean.FALSE.equals(request.airfield()), feet);
+    store.change(list -> list.with(List.of(point)));
+    // An officer who has left the box empty may still expect an airfield.
+    boolean isUnexpected =
+        !point.servesAsAirfield() && (inherited.servesAsAirfield() || feet != null);
+    return Sentence.of("points.saved", point.name(), point.text())
+        .followedBy(
+            isUnexpected
+                ? Sentence.of("points.unmarked", 1)
+                : AirfieldMarks.describe(List.of(point)));
+  }
+
   private Sentence save(List<ListedPlace> places) {
     if (!places.isEmpty()) {
-      store.change(list -> list.with(places));
+      store.change(list -> list.with(places.stream().map(list::complete).toList()));
     }
     return places.size() == 1
         ? Sentence.of("points.saved", places.getFirst().name(), places.getFirst().text())
@@ -158,8 +190,7 @@ public final class PointService implements PointApi {
     return listed.stream()
         .filter(it -> !it.isStretch() && isAt(answer, it.positions().getFirst()))
         .findFirst()
-        .map(it ->
-            new ListedPlace(it.name(), false, it.positions(), answer.source(), answer.changed()))
+        .map(it -> it.withOriginOf(answer))
         .or(() -> Optional.of(answer).filter(_ -> !isAgreed && (listed.isEmpty() || !isTown)));
   }
 
@@ -186,18 +217,26 @@ public final class PointService implements PointApi {
     RequestMemory.reserveInTurn(HEAP_BYTES_PER_FILE_BYTE * request.bytes().length);
     PointFile file =
         PointFile.read(request.bytes(), request.encoding(), imports.encodingMemory(), now);
-    return add(file.places(), Boolean.TRUE.equals(request.replace())).followedBy(file.notes());
+    Boolean answer =
+        request.airfields() == null ? null : request.airfields() == PointRequest.AirfieldAnswer.YES;
+    List<ListedPlace> places =
+        file.places().stream()
+            .map(it -> it.airfield() == null ? it.withSite(answer, it.elevationFt()) : it)
+            .toList();
+    return add(places, Boolean.TRUE.equals(request.replace())).followedBy(file.notes());
   }
 
   private Sentence add(List<ListedPlace> loaded, boolean replaces) {
     List<String> moved = new ArrayList<>();
+    List<ListedPlace> places = new ArrayList<>();
     store.change(list -> {
-      List<ListedPlace> places = new ArrayList<>();
       for (ListedPlace next : loaded) {
         List<ListedPlace> before = list.named(next.name());
         var same =
             before.stream().filter(it -> it.positions().equals(next.positions())).findFirst();
-        places.add(same.orElse(next));
+        ListedPlace whole = list.complete(next);
+        places.add(
+            same.map(it -> it.withSite(whole.airfield(), whole.elevationFt())).orElse(whole));
         if (same.isEmpty() && !before.isEmpty()) {
           moved.add(next.name());
         }
@@ -209,7 +248,8 @@ public final class PointService implements PointApi {
               : list;
       return kept.with(places);
     });
-    Sentence added = Sentence.of("points.added", loaded.size());
+    Sentence added =
+        Sentence.of("points.added", loaded.size()).followedBy(AirfieldMarks.describe(places));
     return moved.isEmpty()
         ? added
         : added.followedBy(

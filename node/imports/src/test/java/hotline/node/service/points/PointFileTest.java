@@ -22,6 +22,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -84,6 +85,40 @@ class PointFileTest {
     } else {
       assertThat(notes).as(text).contains(expected);
     }
+  }
+
+  /** A slash separates the lines of a file, and each result gives a mark and an elevation. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = "=>",
+      textBlock =
+          """
+          name,lat,lon,elevation (ft)/A,6.7,33.1,1350/B,6.8,33.1,-60 => null 1350; null -60
+          name,lat,lon,elev/A,6.7,33.1,1350/B,6.8,33.1,410 m/C,6.9,33.1,FL90 => null null; null 1345; null null
+          name;lat;lon;Elev. m/A;6,7;33,1;410,5/B;6,8;33,1;2,345/C;6,9;33,1;9999 => null 1347; null null; null null
+          name;lat;lon;alt ft/A;6.7;33.1;1,513/B;6.8;33.1;2 400 => null 1513; null 2400
+          название;широта;долгота;превышение, м;аэродром/А;6.7;33.1;100;да/Б;6.8;33.1;;нет => true 328; false null
+          name,lat,lon,airfield/A,6.7,33.1,x/B,6.8,33.1,/C,6.9,33.1,? => true null; false null; null null
+          airfield,lat,lon/Pibor,6.7,33.1/Yida,6.8,33.1 => null null; null null
+          ident,type,latitude_deg,longitude_deg,elevation_ft/A,small_airport,6.7,33.1,11/B,closed,6.8,33.1,/C,VOR-DME,6.9,33.1, => true 11; false null; false null
+          name,code,country,lat,lon,elev,style/Home,H,CH,4650.500N,00730.250E,610.0m,2/Meadow,,CH,4641.200N,00745.900E,2000ft,3 => true 2001; true 2001; false 2000
+          Home,HOME,CH,4650.500N,00730.250E,610.0m,5,070 => true 2001
+          name,lat,lon,style/A,6.7,33.1,2 => null null
+          Airstrip,Old Mill,,47.18,7.9,1200/POI,Mast,,46.77,7.22, => true 1200; null null
+          """)
+  void fileSaysWhichPointsAreAirfields(String file, String expected) {
+    assertThat(read(file.replace('/', '\n')).places())
+        .map(it -> it.airfield() + " " + it.elevationFt())
+        .containsExactly(expected.split("; ", -1));
+  }
+
+  @Test
+  void waypointOfGpxHasItsElevation() {
+    assertThat(
+            read("<gpx><wpt lat='6.7' lon='33.1'><ele>410</ele><name>A</name></wpt></gpx>")
+                .places())
+        .map(ListedPlace::elevationFt)
+        .containsExactly(1_345);
   }
 
   @Test

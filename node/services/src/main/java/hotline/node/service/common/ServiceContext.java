@@ -69,7 +69,7 @@ public record ServiceContext(
     implements SigningContext, MessageContext {
   @Override
   public PointList ownPoints() {
-    return pointStore.current();
+    return pointStore.current().withBases(config.traffic().bases());
   }
 
   /** Returns a copy of this context in which queries see the line as it was at a past instant. */

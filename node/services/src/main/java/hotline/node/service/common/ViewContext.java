@@ -52,7 +52,7 @@ public interface ViewContext {
 
   CheckLimits limits();
 
-  /** Returns the party's own points. */
+  /** Returns the party's own points, including the bases of its settings. */
   PointList ownPoints();
 
   /** Returns the record as it is now or, in a replay, as it was at a past instant. */
@@ -130,6 +130,7 @@ public interface ViewContext {
     long marginFeet = terms.map(known -> known.separation().datumMarginFt()).orElse(0L);
     Optional<LineArea> area = terms.map(known -> new LineArea(known, List.of()));
     Optional<LineArea> definedArea = area.filter(LineArea::isDefined);
+    PointList own = ownPoints();
     return new InputReader(Micros.fromInstant(clock().instant()), points, marginFeet)
         .withGazetteer(
             WorldGazetteer.INSTANCE,
@@ -138,7 +139,9 @@ public interface ViewContext {
                     .isPresent(),
             () -> positionsInUse(definedArea))
         .withOwnPoints(
-            ownPoints()::positionsOf, definedArea.isEmpty() ? null : definedArea.get()::contains);
+            own::positionsOf,
+            definedArea.isEmpty() ? null : definedArea.get()::contains,
+            own.airfields()::at);
   }
 
   /** Returns the names for the places of this party's flights, which only this party may read. */

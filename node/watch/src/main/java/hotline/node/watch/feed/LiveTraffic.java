@@ -10,8 +10,10 @@ import hotline.atlas.WorldGazetteer;
 import hotline.node.base.Loop;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
+import hotline.node.config.Base;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.points.PointList;
 import hotline.node.watch.backstop.BackstopMonitor;
 import hotline.safetynet.SafetyNet;
 import hotline.safetynet.flight.Airfields;
@@ -26,6 +28,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,7 +42,6 @@ public final class LiveTraffic implements Closeable {
   private static final long UPDATE_INTERVAL_US = 500_000;
   private static final Duration POLL_INTERVAL = Duration.ofMillis(125);
   private static final long CLOCK_STEP_WARNING_DURATION_US = 60_000_000;
-  private static final Airfields AIRPORTS = WorldGazetteer::airportElevationFtNear;
 
   private final Feeds feeds;
   private final SafetyNet net;
@@ -50,7 +52,8 @@ public final class LiveTraffic implements Closeable {
   private final Loop loop;
 
   private volatile boolean isStarted;
-  private volatile Airfields airfields = AIRPORTS;
+  private volatile Supplier<PointList> points = () -> PointList.EMPTY;
+  private volatile List<Base> bases = List.of();
 
   // This object's lock guards the remaining fields.
   private final OutageTracker outageTracker;
@@ -76,7 +79,9 @@ public final class LiveTraffic implements Closeable {
     this.feeds = feeds;
     this.warnings = warnings;
     this.changeListener = changeListener;
-    Airfields current = (position, rangeNm) -> airfields.elevationFtNear(position, rangeNm);
+    Airfields current =
+        (position, rangeNm) ->
+            points.get().withBases(bases).airfields().elevationFtNear(position, rangeNm);
     net = new SafetyNet(changeListener, current);
     backstop = new BackstopMonitor(feeds, net, current, threads, changeListener);
     outageTracker = new OutageTracker(clock);
@@ -91,7 +96,7 @@ public final class LiveTraffic implements Closeable {
   public synchronized void configure(TrafficConfig config) {
     isConfigured = true;
     settings = config.toWatchSettings();
-    airfields = AIRPORTS.with(config.bases());
+    bases = config.bases();
     backstop.setStandingList(settings.ours());
     for (FeedConfig closed : feeds.configure(config.feeds())) {
       if (!config.feeds().contains(closed)) {
@@ -123,6 +128,11 @@ public final class LiveTraffic implements Closeable {
     planSource = source;
     backstop.setPlanSource(source);
     updateListener = listener;
+  }
+
+  /** Connects the party's own points, whose airfields the checks use. The source must not block. */
+  public void setPointSource(Supplier<PointList> source) {
+    points = source;
   }
 
   /** Returns whether the node has had a feed, so that the traffic thread runs. */
