@@ -1,16 +1,16 @@
 package hotline.node.own;
 
+import hotline.api.RefusalCodes;
+import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
-import hotline.node.base.BoundedMap;
 import hotline.node.store.NodeDatabase;
+import hotline.text.Sentence;
 import java.io.IOException;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,39 +30,32 @@ public final class EnteredFlightStore {
   /** The member of a stored request which says that the node has changed only the times. */
   public static final String RETIMED = "retimed";
 
-  private static final int REVIEWED_AREAS_MAX = 50_000;
-
   private final NodeDatabase database;
-
-  /**
-   * The hash codes of the areas that were recently reviewed in NOTAM and OpenAir files. A client
-   * declares such an area with an ordinary request, so it is recognised by its outline. A collision
-   * only makes the planner wait for permission.
-   */
-  private final Set<Integer> reviewedAreas =
-      Collections.synchronizedSet(
-          Collections.newSetFromMap(BoundedMap.evictingLeastRecentlyUsed(REVIEWED_AREAS_MAX)));
+  private final ReviewedAreaStore reviewedAreas;
 
   EnteredFlightStore(NodeDatabase database) {
     this.database = database;
+    reviewedAreas = new ReviewedAreaStore(database);
   }
 
-  /** Remembers that a draft describes a published reservation, in case it is declared. */
-  public void rememberReservation(NoticeRequest.Declare draft) {
-    draft.volumes().forEach(volume -> reviewedAreas.add(areaHashOf(volume)));
+  /**
+   * Stores that some drafts describe published reservations, in case they are declared.
+   *
+   * @throws RefusedException if that fails, because they could then be declared without locks
+   */
+  public void rememberReservations(List<NoticeRequest.Declare> drafts) {
+    try {
+      reviewedAreas.addAll(drafts);
+    } catch (IOException e) {
+      throw new RefusedException(RefusalCodes.DISK, Sentence.of("notice.disk", e.getMessage()));
+    }
   }
 
   /**
    * Returns whether a request continues, or contains an area of a recently reviewed reservation.
    */
-  public boolean isReservation(NoticeRequest.Declare request) {
-    return request.continues()
-        || request.volumes().stream()
-            .anyMatch(volume -> reviewedAreas.contains(areaHashOf(volume)));
-  }
-
-  private static int areaHashOf(NoticeRequest.Volume volume) {
-    return List.of(volume.outline(), String.valueOf(volume.radius())).hashCode();
+  public boolean isReservation(NoticeRequest.Declare request) throws IOException {
+    return request.continues() || reviewedAreas.containsAreaOf(request);
   }
 
   /**

@@ -431,14 +431,13 @@ public final class ImportService implements ImportApi {
               .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(searchText))) {
         List<ImportItem> periods = ItemReview.reviewPeriods(reviewContext, item, number);
         items.addAll(periods);
-        if (RESERVATION_FORMATS.contains(file.formatName())) {
-          periods.stream()
-              .flatMap(each -> Stream.ofNullable(each.declare()))
-              .forEach(enteredFlights::rememberReservation);
-        }
         outlineCount += periods.stream().mapToInt(each -> each.outlines().size()).sum();
         pageHeapBytes += item.estimateHeapBytes();
       }
+    }
+    if (RESERVATION_FORMATS.contains(file.formatName())) {
+      enteredFlights.rememberReservations(
+          items.stream().flatMap(each -> Stream.ofNullable(each.declare())).toList());
     }
     List<ImportSetting> settings =
         ALL_SETTING_NAMES.stream()

@@ -210,6 +210,16 @@ class FlyableMovesScenarioTest {
         .isEqualTo(1_000L);
   }
 
+  @Test
+  void areaThatWasReviewedBeforeARestartIsDeclaredWithItsLocks() throws Exception {
+    NoticeRequest.Declare reviewed = reviewNotam();
+    restartSouth();
+    String guns = planner.declareFlight(line.south(), reviewed);
+    assertThat(line.south().planner().locks())
+        .extracting(FlightLock::entity, FlightLock::level, FlightLock::time)
+        .containsExactly(tuple(guns, true, true));
+  }
+
   private NoticeRequest.Declare route(String label, String level, String start) {
     var route =
         new NoticeRequest.Route(
