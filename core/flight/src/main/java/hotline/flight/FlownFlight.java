@@ -4,6 +4,9 @@ import hotline.airspace.AgreedMinima;
 import hotline.airspace.TimeInterval;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
+import hotline.line.body.Activity;
+import hotline.line.disclosure.Extents;
+import hotline.line.terms.Granularity;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -33,14 +36,27 @@ public final class FlownFlight {
   private final FlightAirspace airspace;
   private final Timing timing;
   private final Company company;
+  private final String category;
   private final AgreedMinima minima;
   private final TimeInterval times;
   final LocatedVolumes route;
   final LocatedVolumes declared;
 
-  /** Creates a flight whose airspace has at least one volume. */
+  /** Creates a flight whose airspace has at least one volume, and which has no category. */
   public FlownFlight(
       NoticeRef ref, FlightAirspace airspace, Timing timing, Company company, AgreedMinima minima) {
+    this(ref, "", airspace, timing, company, minima);
+  }
+
+  /** Creates a flight of a category that the terms name. */
+  public FlownFlight(
+      NoticeRef ref,
+      String category,
+      FlightAirspace airspace,
+      Timing timing,
+      Company company,
+      AgreedMinima minima) {
+    this.category = category;
     this.ref = ref;
     this.airspace = airspace;
     this.timing = timing;
@@ -76,6 +92,11 @@ public final class FlownFlight {
     return airspace;
   }
 
+  /** Returns the category and the extents that the record would show. */
+  public Activity activity(Granularity granularity) {
+    return new Activity(category, Extents.enclosing(airspace.declared(), granularity).list());
+  }
+
   public Timing timing() {
     return timing;
   }
@@ -96,14 +117,15 @@ public final class FlownFlight {
   }
 
   public FlownFlight with(FlightAirspace next, Timing nextTiming) {
-    return new FlownFlight(ref, next, nextTiming, company, minima);
+    return new FlownFlight(ref, category, next, nextTiming, company, minima);
   }
 
   /** Returns this flight as it would be if it were also meant to meet some others. */
   public FlownFlight meantToMeet(Set<EntityId> others) {
     Set<EntityId> intended = new HashSet<>(company.intended);
     intended.addAll(others);
-    return new FlownFlight(ref, airspace, timing, new Company(company.callSigns, intended), minima);
+    return new FlownFlight(
+        ref, category, airspace, timing, new Company(company.callSigns, intended), minima);
   }
 
   /** Returns this flight as another party can know it. The delay of a broad flight is secret. */

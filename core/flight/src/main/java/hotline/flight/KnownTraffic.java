@@ -7,6 +7,7 @@ import hotline.airspace.TimeInterval;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
+import hotline.line.status.Suspensions;
 import hotline.line.terms.Granularity;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * route.
  *
  * <p>The traffic also says what it may lack: a {@link Gap} for each flight whose volumes are not
- * all known, and a {@link BlindSpot} for anything that has no known place. A flight that meets
- * nothing is clear only if its {@link Unexamined} is empty too, and no check can select that away.
+ * all known, and a {@link BlindSpot} for anything that has no known place. A suspension is a blind
+ * spot of the flights that enter it. A flight that meets nothing is clear only if its {@link
+ * Unexamined} is empty too, and no check can select that away.
  *
  * <p>This value contains private routes, and must not decide anything that another party can
  * observe without an officer's action; see {@link #withoutOwnFlights}. It is immutable.
@@ -126,13 +128,14 @@ public final class KnownTraffic {
   private final List<Gap> gaps = new ArrayList<>();
   private final List<BlindSpot> blindSpots;
   private final List<BlindSpot> blindSpotsThatForbidMoves;
+  private final @Nullable Suspensions suspensions;
   private final AgreedMinima minima;
   private final Granularity granularity;
   private final long nowUs;
   private final IdentityHashMap<Entry, LocatedVolumes> located = new IdentityHashMap<>();
 
   /**
-   * Creates the traffic.
+   * Creates the traffic of a line without suspensions.
    *
    * @param party the party whose flights are checked
    * @param blindSpots the reasons why the entries may be incomplete
@@ -145,6 +148,19 @@ public final class KnownTraffic {
       AgreedMinima minima,
       Granularity granularity,
       long nowUs) {
+    this(party, entries, blindSpots, null, minima, granularity, nowUs);
+  }
+
+  /** Creates the traffic of a line that may have suspensions. */
+  public KnownTraffic(
+      String party,
+      List<Entry> entries,
+      List<BlindSpot> blindSpots,
+      @Nullable Suspensions suspensions,
+      AgreedMinima minima,
+      Granularity granularity,
+      long nowUs) {
+    this.suspensions = suspensions;
     this.blindSpots = blindSpots.stream().distinct().toList();
     blindSpotsThatForbidMoves =
         this.blindSpots.stream().filter(it -> it.missing() == BlindSpot.Missing.KEEP_OUTS).toList();
@@ -186,7 +202,7 @@ public final class KnownTraffic {
     List<BlindSpot> all = Stream.concat(blindSpots.stream(), further.stream()).toList();
     return further.isEmpty()
         ? this
-        : new KnownTraffic(party, entries, all, minima, granularity, nowUs);
+        : new KnownTraffic(party, entries, all, suspensions, minima, granularity, nowUs);
   }
 
   /** Returns the time before which nothing counts. */
@@ -210,7 +226,7 @@ public final class KnownTraffic {
     List<Entry> next = new ArrayList<>(entries);
     next.removeIf(each -> each instanceof OwnFlight);
     flights.forEach(each -> next.add(new OwnFlight(Source.of(party, each.ref()), each)));
-    return new KnownTraffic(party, next, blindSpots, minima, granularity, nowUs);
+    return new KnownTraffic(party, next, blindSpots, suspensions, minima, granularity, nowUs);
   }
 
   /** Returns what cannot be examined along a flight. */
@@ -287,6 +303,7 @@ public final class KnownTraffic {
     private final Map<Finding, List<Overlap>> overlaps = new LinkedHashMap<>();
     private final Map<Finding, Gap> selectedGaps = new LinkedHashMap<>();
     private @Nullable List<Extent> surroundings;
+    private @Nullable Long suspendedFromUs;
 
     private Comparison(FlownFlight flight) {
       this.flight = flight;
@@ -383,7 +400,20 @@ public final class KnownTraffic {
           gaps.stream()
               .flatMap(gap -> candidatesOf(flight, gap).filter(it -> isUnknown(gap, it, delayUs)))
               .toList(),
-          blindSpots);
+          isSuspendedAfter(delayUs)
+              ? Stream.concat(blindSpots.stream(), Stream.of(BlindSpot.SUSPENSION)).toList()
+              : blindSpots);
+    }
+
+    /** Returns whether the flight enters a suspension that blocks its party, after a delay. */
+    public boolean isSuspendedAfter(long delayUs) {
+      if (suspendedFromUs == null) {
+        suspendedFromUs =
+            suspensions == null || suspensions.isEmpty()
+                ? Long.MAX_VALUE
+                : suspensions.blockedFromUs(party, flight.activity(granularity));
+      }
+      return suspendedFromUs < flight.times().endUs() + delayUs;
     }
 
     private boolean isUnknown(Gap gap, Finding finding, long delayUs) {

@@ -351,9 +351,11 @@ public final class TakeOffCheck {
         .toList();
   }
 
-  /** Returns whether everything that could be in the way of an option is known. */
+  /**
+   * Returns whether all that could be in the way of an option is known, apart from a suspension.
+   */
   public boolean isKnown(Option option) {
-    return gapsOf(option).isEmpty();
+    return gapsOf(option).apartFromSuspension().isEmpty();
   }
 
   /** Returns what cannot be examined along an option's route. */

@@ -5,6 +5,7 @@ import hotline.line.body.ChannelState;
 import hotline.line.body.NoticeState;
 import hotline.line.status.ChannelStatus;
 import hotline.line.status.Statuses;
+import hotline.line.status.Suspensions;
 import hotline.line.terms.Terms;
 import hotline.record.statement.Mode;
 import hotline.text.Sentence;
@@ -20,8 +21,9 @@ import java.util.function.Function;
  * them, with the reasons. Every node computes the same result.
  *
  * <p>A status excludes a flight if it is suspended or has a condition, unless a rule of its
- * condition allows the flight. Each party sets its own status, so the reason is listed separately
- * for each party.
+ * condition allows the flight. A suspension also excludes a flight that only enters its zone,
+ * although the rules accept such a flight. Each party sets its own status, so the reason is listed
+ * separately for each party.
  *
  * @param sinceUs when the most recent status took effect, in µs since 1970 UTC, or empty if there
  *     is none
@@ -107,14 +109,20 @@ public record ExcludedNotices(
       List<Reason> reasons =
           isRestrictedNow
               ? findExclusionReasons(
-                  notice, party -> statuses.currentStatus(party, timeUs, activities, terms), terms)
+                  notice,
+                  party -> statuses.currentStatus(party, timeUs, activities, terms),
+                  party -> statuses.statusesInEffectNow(party, timeUs),
+                  terms)
               : List.of();
       if (!reasons.isEmpty()) {
         excluded.add(new Item(notice, reasons));
       } else if (wasRestricted && notice.saidUs() < sinceUs.getAsLong()) {
         List<Reason> earlierReasons =
             findExclusionReasons(
-                notice, party -> statuses.statusAt(party, beforeUs, activities, terms), terms);
+                notice,
+                party -> statuses.statusAt(party, beforeUs, activities, terms),
+                party -> statuses.statusesInEffectAt(party, beforeUs),
+                terms);
         if (!earlierReasons.isEmpty()) {
           allowedAgain.add(new Item(notice, earlierReasons));
         }
@@ -157,19 +165,26 @@ public record ExcludedNotices(
   }
 
   private static List<Reason> findExclusionReasons(
-      Notice notice, Function<String, Optional<ChannelStatus>> statusOfParty, Terms terms) {
+      Notice notice,
+      Function<String, Optional<ChannelStatus>> statusOfParty,
+      Function<String, List<ChannelStatus>> statusesInEffect,
+      Terms terms) {
     List<Reason> reasons = new ArrayList<>();
     for (String party : terms.partyNames()) {
       statusOfParty
           .apply(party)
-          .flatMap(each -> findExclusionReason(notice, each, terms))
+          .flatMap(each -> findExclusionReason(notice, each, "coverage.suspended", terms))
+          .or(() ->
+              Suspensions.findEntered(notice.activity(), statusesInEffect.apply(party), terms)
+                  .flatMap(each ->
+                      findExclusionReason(notice, each, "coverage.suspended.partly", terms)))
           .ifPresent(reasons::add);
     }
     return reasons;
   }
 
   private static Optional<Reason> findExclusionReason(
-      Notice notice, ChannelStatus status, Terms terms) {
+      Notice notice, ChannelStatus status, String suspensionKey, Terms terms) {
     Optional<Coverage> coverage =
         Optional.ofNullable(status.condition())
             .map(condition -> Coverage.of(notice, condition, terms));
@@ -182,7 +197,7 @@ public record ExcludedNotices(
     }
     List<Sentence> parts = new ArrayList<>();
     if (suspended) {
-      parts.add(Sentence.of("coverage.suspended", status.scope().describe()));
+      parts.add(Sentence.of(suspensionKey, status.scope().describe()));
     }
     coverage.ifPresent(each -> parts.add(each.explanation()));
     return Optional.of(new Reason(status, Sentence.join("; ", parts)));

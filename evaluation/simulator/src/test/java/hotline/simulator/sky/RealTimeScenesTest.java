@@ -190,7 +190,7 @@ class RealTimeScenesTest extends CrossingScenes {
                 .checkFlight(flight("HAWK2", "FL300", 3_600, 90))
                 .summary()
                 .toString())
-        .doesNotContain("STOP");
+        .contains("STOP");
     assertThat(
             scene
                 .north
@@ -238,7 +238,9 @@ class RealTimeScenesTest extends CrossingScenes {
     scene.south.submits(
         new StatusRequest.State(PartyState.SUSPENDED, null, null, "Exercise.", null, null));
 
-    assertCautioned(hawk, "South has suspended the line");
+    TakeOffAnswer answer = ready(scene.north, hawk);
+    assertThat(answer.result()).isEqualTo(TakeOffResult.NOT_KNOWN);
+    assertThat(answer.cautions().toString()).contains("South has suspended the line");
   }
 
   /**

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param terrain a caution that names known terrain above a level leg or a stay; null if none is
  *     known
  * @param gaps the reasons why flights or keep-outs may be missing, so that the flight is not known
- *     to be clear
+ *     to be clear. They include a suspension that it enters
  */
 public record NoticePreview(
     List<Crossing> crossings,

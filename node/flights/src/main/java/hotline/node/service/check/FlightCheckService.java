@@ -24,6 +24,7 @@ import hotline.node.service.plan.FlightAdvisor;
 import hotline.record.statement.Mode;
 import hotline.text.Sentence;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,20 +71,27 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         move ->
             AlternativeRequests.toFreeAlternative(
                 request.withoutBlocks(), move, context.inputReader());
+    NoticePreview preview = guidance.complete(planning.preview(flight, conflicts), flight, request);
+    // The urgent profile is permanent, so it does not refuse every check, as other gaps do.
+    List<Sentence> gaps = new ArrayList<>(advice.gaps());
+    context.config().urgentProfile().ifPresent(profile -> gaps.remove(profile.sentence()));
+    boolean isKnown = gaps.isEmpty() && preview.gaps().isEmpty();
+    // A move of a flight in the air would need another way, which has not been checked.
+    boolean offersMoves = isKnown && !flight.hasWay();
     Optional<FlightCheck.FreeAlternative> alternative =
-        advice.alternative().filter(_ -> !flight.hasWay()).map(describer);
+        advice.alternative().filter(_ -> offersMoves).map(describer);
     Sentence summary =
         conflicts.isEmpty()
             ? Sentence.of("notice.check.free")
             : alternative
                 .map(each -> Sentence.of("notice.check.alternative", each.words()))
-                // A move of the draft would need another way, which has not been checked.
                 .or(() ->
                     flight.hasWay()
                         ? Optional.of(Sentence.of("change.no-alternative"))
-                        : advice.lastResort())
+                        : isKnown
+                            ? advice.lastResort()
+                            : Optional.of(Sentence.of("notice.check.no-known-alternative")))
                 .orElseGet(() -> Sentence.of("notice.check.no-alternative"));
-    NoticePreview preview = guidance.complete(planning.preview(flight, conflicts), flight, request);
     for (FlightObstacle each : preview.obstacles()) {
       if (each.keepOut() || alternative.isEmpty()) {
         summary = withCaution(summary, each.describe());
@@ -101,8 +109,10 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
     if (!untimely.isEmpty()) {
       summary = withCaution(summary, Sentence.of("notice.check.untimely", untimely));
     }
+    Set<Sentence> allGaps = new LinkedHashSet<>(advice.gaps());
+    allGaps.addAll(preview.gaps());
     for (Sentence each : advice.cautions()) {
-      summary = withCaution(summary, each);
+      summary = allGaps.contains(each) ? summary : withCaution(summary, each);
     }
     List<String> live = liveFlightsNear(flight);
     if (!live.isEmpty()) {
@@ -112,21 +122,18 @@ public final class FlightCheckService implements NodeQueries.FlightCheckQueries 
         preview.conflicts().isEmpty()
             && preview.obstacles().isEmpty()
             && advice.ownFlights().isEmpty();
-    // The urgent profile is permanent, so it does not refuse every check, as other gaps do.
-    List<Sentence> gaps = new ArrayList<>(advice.gaps());
-    context.config().urgentProfile().ifPresent(profile -> gaps.remove(profile.sentence()));
     if (meetsNothing && !gaps.isEmpty()) {
       throw incompleteCheckException(Sentence.join(" ", gaps));
     }
-    for (Sentence each : advice.gaps()) {
+    for (Sentence each : allGaps) {
       summary = withCaution(summary, each);
     }
     return new FlightCheck(
-        meetsNothing && advice.gaps().isEmpty(),
+        meetsNothing && allGaps.isEmpty(),
         summary,
         preview,
         alternative.orElse(null),
-        advice.ownLevel().filter(_ -> !flight.hasWay()).map(describer).orElse(null),
+        advice.ownLevel().filter(_ -> offersMoves).map(describer).orElse(null),
         advice.ownFlights());
   }
 

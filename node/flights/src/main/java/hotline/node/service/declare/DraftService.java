@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Previews a notice from what this node already knows, using the same code that declares it. It
@@ -83,7 +84,10 @@ final class DraftService {
             noticeService.viewForOtherParties(flight, found.size()),
             expectedDisclosuresByParty(nearbyNotices, volumes, terms),
             terms.times().noticeLeadUs() / MICROS_PER_SECOND,
-            traffic.temporaryBlindSpots())
+            Stream.concat(
+                    traffic.temporaryBlindSpots().stream(),
+                    traffic.suspensionGapsOf(flight).stream())
+                .toList())
         .withRoute(flight.readBack());
   }
 

@@ -252,6 +252,12 @@ public final class FlownFlights {
       NoticeRef ref, FlightAirspace airspace, NoticeRequest.@Nullable Declare draft, Terms terms) {
     return new FlownFlight(
         ref,
+        draft != null
+            ? draft.category()
+            : context
+                .read(state -> state.notices().findLive(ref.entity()))
+                .map(Notice::category)
+                .orElse(""),
         airspace,
         delays.timingOn(ref.entity(), airspace.flown(), terms),
         companyOf(ref.entity(), draft),

@@ -43,8 +43,8 @@ import java.util.stream.Stream;
 
 /**
  * Names what the node knows about the air near a flight, but cannot compare with its volumes. Every
- * answer about an imminent flight has these cautions, which change no result. Every answer also
- * says what becomes of the flight's arrangements. This class sends nothing, and is thread-safe.
+ * answer about a flight has these cautions, which change no result. Every answer also says what
+ * becomes of the flight's arrangements. This class sends nothing, and is thread-safe.
  */
 public final class NearbyDangers {
   private static final long NEAR_MM = 20 * 1_852_000L;
@@ -72,12 +72,13 @@ public final class NearbyDangers {
         .toList();
   }
 
-  /** Returns nothing unless a flight is under way or starts within 15 minutes. */
+  /**
+   * Names the dangers that last until somebody ends them. Those that pass by themselves are named
+   * only for a flight that is under way or starts within 15 minutes.
+   */
   private List<Sentence> describeVicinity(FlownFlight flight, Terms terms) {
     long nowUs = Micros.fromInstant(context.clock().instant());
-    if (!FlightTimes.isImminent(flight.times().startUs(), nowUs)) {
-      return List.of();
-    }
+    boolean isImminent = FlightTimes.isImminent(flight.times().startUs(), nowUs);
     long lateUs = Math.max(0, flight.timing().latestUs());
     List<Footprint> ahead =
         flight.airspace().flown().volumes().stream()
@@ -86,9 +87,14 @@ public final class NearbyDangers {
             .toList();
     List<Sentence> cautions = new ArrayList<>();
     if (!ahead.isEmpty()) {
-      cautions.addAll(describeMessagesNear(ahead));
-      cautions.add(describeFlightsOffPlan(flight, ahead, terms));
-      cautions.addAll(describeSuspensions(nowUs));
+      cautions.addAll(
+          describeMessagesNear(ahead, isImminent ? nowUs : flight.times().startUs(), isImminent));
+      List<Sentence> entered = traffic.describeSuspensionsAlong(flight, terms);
+      cautions.addAll(entered);
+      if (isImminent) {
+        cautions.add(describeFlightsOffPlan(flight, ahead, terms));
+        cautions.addAll(entered.isEmpty() ? describeSuspensions(nowUs) : List.of());
+      }
     }
     return cautions;
   }
@@ -96,21 +102,27 @@ public final class NearbyDangers {
   /**
    * Names the latest message of each kind and sender, so that a flood is one caution, and each
    * party whose messages may not all have been examined.
+   *
+   * @param fromUs the time before which a keep-out's period is of no concern
    */
-  private List<Sentence> describeMessagesNear(List<Footprint> route) {
+  private List<Sentence> describeMessagesNear(
+      List<Footprint> route, long fromUs, boolean withWarnings) {
     Set<String> checkedKeepOuts =
         context.keepOuts().obstacles().stream()
             .map(KeepOutObstacle::id)
             .collect(Collectors.toSet());
-    Instant now = context.clock().instant();
-    long nowUs = Micros.fromInstant(now);
+    Instant from = Micros.toInstant(fromUs);
+    long nowUs = Micros.fromInstant(context.clock().instant());
     Recalled<MessagingViews.Message> recalled =
         messages.dangers(
             new TimeInterval(Math.max(0, nowUs - WARNING_LIFETIME_US), nowUs + WARNING_LIFETIME_US),
             id -> !checkedKeepOuts.contains(id));
     Map<List<Object>, Sentence> latest = new LinkedHashMap<>();
     recalled.messages().stream()
-        .filter(each -> each.kind() == MessageKind.WARNING ? isOfDanger(each) : stands(each, now))
+        .filter(each ->
+            each.kind() == MessageKind.WARNING
+                ? withWarnings && isOfDanger(each)
+                : stands(each, from))
         .filter(each ->
             each.mode() == LineMode.LIVE
                 || each.mode().name().equals(context.config().mode().name()))

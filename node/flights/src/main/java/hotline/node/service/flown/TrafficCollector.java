@@ -4,6 +4,7 @@ import hotline.airspace.Extent;
 import hotline.alarms.TitleNames;
 import hotline.api.RefusalCodes;
 import hotline.api.RefusedException;
+import hotline.api.request.NoticeRequest;
 import hotline.api.view.UrgentProfile;
 import hotline.flight.BlindSpot;
 import hotline.flight.FlownFlight;
@@ -21,6 +22,7 @@ import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.disclosure.RecordedNotice;
 import hotline.line.notice.Notice;
+import hotline.line.status.Suspensions;
 import hotline.line.terms.Terms;
 import hotline.node.base.BoundedMap;
 import hotline.node.base.Micros;
@@ -30,6 +32,8 @@ import hotline.node.service.common.NoticeText;
 import hotline.node.service.common.ViewContext;
 import hotline.node.service.conflict.ArrangedFlights;
 import hotline.node.service.life.Activations;
+import hotline.node.service.notice.DeclaredExtents;
+import hotline.node.service.notice.DraftedFlight;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.notice.UndeclaredFlights;
 import hotline.node.service.notice.UntimelyFlight;
@@ -37,6 +41,7 @@ import hotline.node.watch.keepout.KeepOutObstacle;
 import hotline.node.watch.keepout.KeepOutObstacles;
 import hotline.text.Sentence;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -156,9 +161,66 @@ public final class TrafficCollector {
         context.party(),
         entries,
         blindSpotsWith(keepOuts),
+        suspensions(terms),
         terms.minima(),
         terms.granularity(),
         nowUs);
+  }
+
+  /**
+   * Returns the suspensions that apply to this node's flights. An exercise on a live line has none.
+   */
+  public Suspensions suspensions(Terms terms) {
+    long nowUs = Micros.fromInstant(context.clock().instant());
+    return context.read(state ->
+        state.agreement().mode().filter(context.config().mode()::equals).isPresent()
+            ? Suspensions.at(nowUs, state.statuses(), terms)
+            : Suspensions.none(terms));
+  }
+
+  /** Names the suspensions that a flight enters, whether or not they block this party. */
+  List<Sentence> describeSuspensionsAlong(FlownFlight flight, Terms terms) {
+    Suspensions all = suspensions(terms);
+    return all.isEmpty()
+        ? List.of()
+        : all.enteredBy(flight.activity(terms.granularity())).stream()
+            .filter(each -> each.fromUs() < flight.times().endUs())
+            .map(each ->
+                Sentence.of(
+                    "danger.suspended.here",
+                    TitleNames.party(each.status().party()),
+                    Micros.toInstant(each.status().effectiveUs()).truncatedTo(ChronoUnit.MINUTES),
+                    each.status().scope().describe()))
+            .toList();
+  }
+
+  /**
+   * Says which suspensions keep a draft from being called clear, and whether the rules will refuse
+   * it. The result is empty if the draft enters none that blocks this party.
+   */
+  public List<Sentence> suspensionGapsOf(DraftedFlight draft) {
+    Terms terms = draft.terms();
+    Suspensions all = suspensions(terms);
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    Notice notice = draft.notice();
+    FlownFlight flight =
+        flown.flightOf(
+            notice.versionRef(),
+            draft.airspace(),
+            NoticeRequest.Declare.builder(notice.category()).build(),
+            terms);
+    List<Sentence> gaps = new ArrayList<>();
+    if (all.blockedFromUs(context.party(), flight.activity(terms.granularity()))
+        < flight.times().endUs()) {
+      gaps.addAll(describeSuspensionsAlong(flight, terms));
+    }
+    if (DeclaredExtents.isRefusedBySuspension(
+        context, notice, draft.airspace().declared(), terms)) {
+      gaps.add(Sentence.of("notice.check.refused"));
+    }
+    return gaps;
   }
 
   private List<BlindSpot> blindSpotsWith(KeepOutObstacles.Checked keepOuts) {

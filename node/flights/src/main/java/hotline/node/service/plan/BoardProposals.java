@@ -48,7 +48,8 @@ final class BoardProposals {
 
   /**
    * Returns the proposals, with the fewest remaining conflicts first. A move after which something
-   * is not known is never proposed, because it would look better than it may be.
+   * is not known is never proposed, because it would look better than it may be. A suspension is
+   * the exception, because it affects the unmoved flight too.
    *
    * @param isAdvisable says whether a move is acceptable apart from the traffic
    */
@@ -65,7 +66,8 @@ final class BoardProposals {
                 prospects.hasStarted()
                     ? Stream.of(each)
                     : prospects.timesAt(each.move().feet()).stream())
-            .filter(each -> each.isComplete() && each.conflicts() < present)
+            .filter(each ->
+                (each.isComplete() || prospects.isSuspended()) && each.conflicts() < present)
             .filter(each -> displacementOf(each).us() >= earliestUs)
             .sorted(
                 Comparator.comparingInt(Prospect::conflicts)
@@ -82,6 +84,7 @@ final class BoardProposals {
               .noneMatch(it -> direction == Direction.BOTH || Direction.of(it.move()) == direction)
           && checks.merge(direction, 1, Integer::sum) <= CHECKS_MAX
           && prospects.isPossible(move)
+          && (each.isComplete() || prospects.isKnownAfter(move))
           && prospects.findObjection(move).isEmpty()
           && isAdvisable.test(move)) {
         proposals.add(prospects.prospectOf(move));

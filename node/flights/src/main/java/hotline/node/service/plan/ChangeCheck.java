@@ -44,13 +44,15 @@ final class ChangeCheck {
    * What an option meets.
    *
    * @param unexamined the flights nearby whose volumes are not all known
-   * @param gaps the reasons why more could be in its way
+   * @param gaps the reasons why more could be in its way, apart from a suspension
+   * @param isSuspended whether it enters a suspension, and so must not be called clear
    */
   record Result(
       List<Contact> obstacles,
       List<Finding> remaining,
       List<Finding> unexamined,
       List<Sentence> gaps,
+      boolean isSuspended,
       boolean blocksConflict) {
     boolean isFree() {
       return obstacles.isEmpty() && gaps.isEmpty();
@@ -114,7 +116,12 @@ final class ChangeCheck {
     Result result = check(option);
     failures.addAll(result.gaps);
     return new Result(
-        result.obstacles, result.remaining, result.unexamined, failures, result.blocksConflict);
+        result.obstacles,
+        result.remaining,
+        result.unexamined,
+        failures,
+        result.isSuspended,
+        result.blocksConflict);
   }
 
   /** Checks an option against the stored answers. */
@@ -156,7 +163,8 @@ final class ChangeCheck {
         byNovelty.getOrDefault(true, List.of()),
         byNovelty.getOrDefault(false, List.of()).stream().map(Contact::finding).distinct().toList(),
         unexamined.flights(),
-        node.traffic().describe(unexamined),
+        node.traffic().describe(unexamined.apartFromSuspension()),
+        unexamined.isSuspended(),
         blocksConflict);
   }
 

@@ -47,6 +47,10 @@ public final class ChangeService {
   /** Each enquiry about a later time shows another party a further choice. */
   private static final int ENQUIRIES_MAX = 3;
 
+  /** The keys of the options that make a change although it is not free. */
+  private static final Set<String> REGARDLESS_KEYS =
+      Set.of("change.do.anyway", "as-flown.do.anyway");
+
   private final TrafficSurvey.Factory node;
   private final TakeOffService takeOffs;
   private final AcceptedConflicts accepted;
@@ -105,7 +109,7 @@ public final class ChangeService {
     Option later =
         result.obstacles().isEmpty() ? null : findWait(flight, request, check, nowUs).orElse(null);
     TakeOffResult outcome =
-        result.isFree()
+        result.isFree() && !result.isSuspended()
             ? TakeOffResult.NO_KNOWN_CONFLICT
             : later != null
                 ? TakeOffResult.WAIT
@@ -256,7 +260,7 @@ public final class ChangeService {
     long atUs = waits ? Math.max(nowUs, Micros.fromInstant(chosen.at())) : nowUs;
     Option option = amendments.optionAt(flight, change, nowUs, atUs, terms);
     var check = new ChangeCheck(node, flight);
-    boolean wasShownFree = waits || shown.result() == TakeOffResult.NO_KNOWN_CONFLICT;
+    boolean wasShownFree = waits || !REGARDLESS_KEYS.contains(chosen.words().key());
     if ((option.amends() && !chosen.amends() && option.airspace().isBroad())
         || !shown.reasons().containsAll(option.findings())
         || !shown.cautions().containsAll(check.describeEndings(option))

@@ -7,7 +7,6 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.KnownTraffic;
 import hotline.flight.KnownTraffic.Finding;
-import hotline.flight.KnownTraffic.Kind;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.disclosure.Extents;
@@ -52,13 +51,14 @@ public final class FlightAdvisor {
   /**
    * The result of checking a flight before it is declared.
    *
-   * @param alternative the lowest-cost change of level or time that avoids all conflicts; empty if
-   *     there is no conflict, or if no change within the terms' limits avoids them
+   * @param alternative the lowest-cost change of level or time after which the flight meets nothing
+   *     that is known; empty if there is no conflict, or no such change within the limits
    * @param ownLevel the nearest free own level of a flight that is in another party's levels
    * @param lastResort describes a move into another party's levels, if no other avoids the
    *     conflicts
    * @param ownFlights the references of this party's flights that it meets
-   * @param gaps the reasons why the flight may meet more
+   * @param gaps the reasons why the flight may meet more, apart from a suspension, which its
+   *     preview names
    * @param cautions what else the officer must know about the flight and its alternative
    */
   public record Advice(
@@ -169,7 +169,7 @@ public final class FlightAdvisor {
                         && it.source().party().equals(surveyFactory.context().party())
                         && it.kind().isObstacle());
     List<Finding> own = comparison.findingsAfter(0);
-    List<Sentence> gaps = traffic.describe(comparison.unexaminedAfter(0));
+    List<Sentence> gaps = traffic.describe(comparison.unexaminedAfter(0).apartFromSuspension());
     List<String> ownFlights =
         own.stream().map(it -> PlanText.shortReference(it.source().flight())).distinct().toList();
     Set<Sentence> cautions =
@@ -179,7 +179,8 @@ public final class FlightAdvisor {
     Optional<Alternative> ownLevel = Optional.empty();
     Optional<Sentence> lastResort = Optional.empty();
     if (!conflicts.isEmpty() || survey.levels().checkOf(ref).intrudes()) {
-      PlanningProblem<NoticeRef> problem = problemOfDraft(flight, survey);
+      PlanningProblem<NoticeRef> problem =
+          requiringFreeMoves(problemOfDraft(flight, survey), flight, survey);
       ownLevel =
           survey
               .levels()
@@ -188,10 +189,7 @@ public final class FlightAdvisor {
       if (!conflicts.isEmpty()) {
         alternative =
             ownLevel.or(() ->
-                findAlternativeMove(
-                        problem,
-                        ref,
-                        move -> !own.isEmpty() && meetsOwnFlightAfter(move, ref, survey))
+                moveThatResolvesAllConflicts(Planner.resolveOne(problem, ref))
                     .flatMap(move ->
                         toAlternative(
                             flight, move, Planner.endsAtOpposedLevel(problem, ref, move))));
@@ -206,35 +204,27 @@ public final class FlightAdvisor {
     }
     alternative
         .map(each -> new Displacement(each.feet(), TimeUnit.SECONDS.toMicros(each.seconds())))
-        .ifPresent(move -> {
-          if (!own.isEmpty() && meetsOwnFlightAfter(move, ref, survey)) {
-            cautions.add(Sentence.of("meeting.remains"));
-          }
-          cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory));
-        });
+        .ifPresent(
+            move -> cautions.addAll(MoveCautions.of(Map.of(ref, move), survey, surveyFactory)));
     cautions.removeIf(each -> each.isEmpty() || gaps.contains(each));
     return new Advice(
         conflicts, alternative, ownLevel, lastResort, ownFlights, gaps, List.copyOf(cautions));
   }
 
-  /** Returns the best move that resolves the conflicts, and is not undesirable if that can be. */
-  private static Optional<Displacement> findAlternativeMove(
-      PlanningProblem<NoticeRef> problem, NoticeRef flight, Predicate<Displacement> isUndesirable) {
-    return moveThatResolvesAllConflicts(Planner.resolveOne(problem, flight))
-        .map(best ->
-            isUndesirable.test(best)
-                ? moveThatResolvesAllConflicts(
-                        Planner.resolveOne(forbidding(problem, isUndesirable), flight))
-                    .orElse(best)
-                : best);
-  }
-
-  private static boolean meetsOwnFlightAfter(
-      Displacement move, NoticeRef flight, TrafficSurvey survey) {
-    return survey
-        .findingsOf(flight)
-        .remainingAfter(move)
-        .anyMatch(it -> it.kind() == Kind.OWN_FLIGHT);
+  /**
+   * Forbids each move after which a draft would still not be free. The planner ends the declared
+   * conflicts and creates no finding, but tolerates the other findings that a flight already has.
+   */
+  private static PlanningProblem<NoticeRef> requiringFreeMoves(
+      PlanningProblem<NoticeRef> problem, MovableFlight draft, TrafficSurvey survey) {
+    MoveFindings findings = survey.findingsOf(draft.ref());
+    boolean hasOthers = findings.remainingAfter(Displacement.NONE).findAny().isPresent();
+    KnownTraffic.Comparison unmoved = survey.traffic().compare(draft.flown(), 0, _ -> false);
+    return forbidding(
+        problem,
+        move ->
+            unmoved.isSuspendedAfter(move.us())
+                || (hasOthers && findings.remainingAfter(move).findAny().isPresent()));
   }
 
   private PlanningProblem<NoticeRef> problemOfDraft(MovableFlight draft, TrafficSurvey survey) {

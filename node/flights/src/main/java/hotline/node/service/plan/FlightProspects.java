@@ -232,9 +232,17 @@ final class FlightProspects {
         : partialMoves.findObjection(move, after(move).orElseThrow());
   }
 
-  /** Returns whether everything that could be in the way after a move is known. */
+  /**
+   * Returns whether everything that could be in the way after a move is known, apart from a
+   * suspension.
+   */
   boolean isKnownAfter(Displacement move) {
-    return doubtsOf(comparisonOf(move), 0).isEmpty();
+    return doubtsOf(comparisonOf(move), 0).apartFromSuspension().isEmpty();
+  }
+
+  /** Returns whether the flight enters a suspension, so that none of its prospects is complete. */
+  boolean isSuspended() {
+    return comparisonOf(Displacement.NONE).isSuspendedAfter(0);
   }
 
   /** Says which flights may be in the way after a move, and why the record may lack others. */

@@ -10,6 +10,7 @@ import hotline.flight.StaySearch;
 import hotline.line.base.NoticeRef;
 import hotline.node.base.Micros;
 import hotline.node.message.PlaceText;
+import hotline.node.service.notice.DeclaredExtents;
 import hotline.planner.Displacement;
 import hotline.text.Sentence;
 import java.time.temporal.ChronoUnit;
@@ -64,6 +65,9 @@ final class MoveCautions {
     moved
         .values()
         .forEach(each -> cautions.addAll(node.dangers().cautionsFor(each, survey.terms())));
+    if (!node.traffic().suspensions(survey.terms()).isEmpty()) {
+      moved.values().forEach(each -> cautions.add(warnOfRefusal(each, survey, node)));
+    }
     cautions.addAll(describeMeetings(moved, survey.traffic(), node));
     cautions.addFirst(node.traffic().name("plan.caution.remains", remaining.stream()));
     if (!stays.isEmpty()) {
@@ -71,6 +75,19 @@ final class MoveCautions {
     }
     cautions.addAll(0, survey.traffic().blindSpots().stream().map(BlindSpot::reason).toList());
     return cautions.stream().filter(each -> !each.isEmpty()).distinct().toList();
+  }
+
+  /** Returns the caution that a suspension will refuse a move, or an empty sentence. */
+  private static Sentence warnOfRefusal(
+      FlownFlight moved, TrafficSurvey survey, TrafficSurvey.Factory node) {
+    return survey
+        .findMovableFlight(moved.ref())
+        .map(MovableFlight::notice)
+        .filter(it ->
+            DeclaredExtents.isRefusedBySuspension(
+                node.context(), it, moved.airspace().declared(), survey.terms()))
+        .map(_ -> Sentence.of("plan.caution.refused", nameOf(moved.ref(), node)))
+        .orElse(Sentence.EMPTY);
   }
 
   /** Returns the flights as they are after their moves, including the way to a new level. */

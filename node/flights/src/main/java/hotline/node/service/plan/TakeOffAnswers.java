@@ -39,6 +39,10 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class TakeOffAnswers {
   static final int OBSTACLES_NAMED_MAX = 3;
+
+  /** The key of the option that notes a take-off without checking it again. */
+  static final String REGARDLESS_KEY = "take-off.do.anyway";
+
   private static final DateTimeFormatter MINUTE_FORMAT =
       DateTimeFormatter.ofPattern("HH:mm'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -107,7 +111,14 @@ final class TakeOffAnswers {
               Outcome.NO_KNOWN_CONFLICT, answer.inTheWay(), Optional.empty(), Optional.empty());
     }
     List<Sentence> reasons = firstFew(survey.describeObstacles(answer.inTheWay()));
-    switch (answer.outcome()) {
+    // A flight in a suspension is offered what the rules accept, but is not called clear.
+    Outcome outcome =
+        answer.outcome() == Outcome.NO_KNOWN_CONFLICT
+                && !isArranged
+                && check.gapsOf(survey.now).isSuspended()
+            ? Outcome.NOT_KNOWN
+            : answer.outcome();
+    switch (outcome) {
       case NO_KNOWN_CONFLICT ->
           reasons.add(
               Sentence.of(
@@ -166,12 +177,12 @@ final class TakeOffAnswers {
     return new TakeOffAnswer(
         nextId(),
         context.clock().instant(),
-        isArranged ? TakeOffResult.ARRANGED : TakeOffResult.valueOf(answer.outcome().name()),
+        isArranged ? TakeOffResult.ARRANGED : TakeOffResult.valueOf(outcome.name()),
         isArranged
             ? Sentence.of("arrangement.not-clear")
-            : answer.outcome() == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
+            : outcome == Outcome.NO_KNOWN_CONFLICT && !cautions.isEmpty()
                 ? Sentence.of("take-off.result.cautions")
-                : headlineOf(survey.flight, answer),
+                : headlineOf(survey.flight, outcome, answer),
         List.copyOf(reasons),
         cautions.stream().distinct().toList(),
         List.copyOf(options));
@@ -211,8 +222,8 @@ final class TakeOffAnswers {
     return named;
   }
 
-  private Sentence headlineOf(Notice flight, TakeOffCheck.Answer answer) {
-    return switch (answer.outcome()) {
+  private Sentence headlineOf(Notice flight, Outcome outcome, TakeOffCheck.Answer answer) {
+    return switch (outcome) {
       case NO_KNOWN_CONFLICT -> Sentence.of("take-off.result.clear");
       case WAIT -> Sentence.of("take-off.result.wait", minuteOf(answer.later().orElseThrow()));
       case OTHER_LEVEL ->
@@ -270,7 +281,7 @@ final class TakeOffAnswers {
     // An exact flight that leaves regardless is activated. A broad one must not be, but this node
     // still needs its real time.
     if (!isClear && survey.now.airspace().isBroad() && !survey.now.amends()) {
-      all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of("take-off.do.anyway")));
+      all.add(new Candidate(TakeOffChoice.NOW, survey.now, Sentence.of(REGARDLESS_KEY)));
     }
     return all;
   }

@@ -263,7 +263,7 @@ public final class TakeOffService implements Closeable {
                   survey.isArranged(check)
                       && shown.cautions().containsAll(survey.describeArrangements(check)));
     } else if (chosen.choice() == TakeOffChoice.NOW
-        && shown.result() != TakeOffResult.NO_KNOWN_CONFLICT) {
+        && chosen.words().key().equals(TakeOffAnswers.REGARDLESS_KEY)) {
       option = Optional.of(survey.now);
     } else {
       option =

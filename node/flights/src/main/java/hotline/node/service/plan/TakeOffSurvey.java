@@ -179,7 +179,7 @@ final class TakeOffSurvey {
    * recorded later.
    */
   boolean isClearOfEarlierEntries(TakeOffCheck check) {
-    Unexamined unexamined = check.gapsOf(now);
+    Unexamined unexamined = check.gapsOf(now).apartFromSuspension();
     return unexamined.blindSpots().isEmpty()
         && Stream.concat(
                 check.toleratingOwnFlights().obstaclesOf(now).stream(),

@@ -72,12 +72,31 @@ public final class ImportMeetings {
               items.stream().map(it -> new Listed(nameOf(it), it.declare(), null)).toList(),
               true);
     }
-    return new DisplayedImport(review, withBlindSpots(details), List.of());
+    return new DisplayedImport(review, withGaps(details, items), List.of());
   }
 
-  private List<ItemDetails> withBlindSpots(List<ItemDetails> details) {
+  private List<ItemDetails> withGaps(List<ItemDetails> details, List<ImportItem> items) {
     List<Sentence> reasons = collector.temporaryBlindSpots();
-    return details.stream().map(each -> each.withGaps(reasons)).toList();
+    boolean hasSuspensions =
+        context.terms().filter(it -> !collector.suspensions(it).isEmpty()).isPresent();
+    return IntStream.range(0, details.size())
+        .mapToObj(i ->
+            details
+                .get(i)
+                .withGaps(reasons)
+                .withGaps(hasSuspensions ? suspensionGapsOf(items.get(i)) : List.of()))
+        .toList();
+  }
+
+  private List<Sentence> suspensionGapsOf(ImportItem item) {
+    NoticeRequest.Declare request = item.declare();
+    try {
+      return request == null
+          ? List.of()
+          : collector.suspensionGapsOf(planning.parseDraftFlight(request));
+    } catch (RefusedException e) {
+      return List.of(); // The item's own preview reports the refusal.
+    }
   }
 
   private static String nameOf(ImportItem item) {
@@ -88,7 +107,8 @@ public final class ImportMeetings {
   DisplayedImport addToRows(DisplayedImport page, List<RowDecision> decisions) {
     return new DisplayedImport(
         page.review(),
-        withBlindSpots(compareRows(page.review().items(), page.details(), decisions)),
+        withGaps(
+            compareRows(page.review().items(), page.details(), decisions), page.review().items()),
         page.tables());
   }
 

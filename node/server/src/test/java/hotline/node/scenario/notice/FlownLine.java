@@ -13,6 +13,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.SequencerState;
 import hotline.api.view.Views;
+import hotline.line.terms.Terms;
 import hotline.node.scenario.TwoNodes;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 
 /**
  * Two real nodes, on which one situation after another is flown without a feed. Times are seconds
@@ -33,7 +35,13 @@ final class FlownLine implements AutoCloseable {
   private Instant zero = Instant.EPOCH;
 
   FlownLine(Path folder) throws IOException {
-    pair = new TwoNodes(folder).start().agreeOnTerms();
+    this(folder, terms -> terms);
+  }
+
+  /** Starts a line whose terms are derived from the default ones. */
+  FlownLine(Path folder, UnaryOperator<Terms> terms) throws IOException {
+    pair = new TwoNodes(folder).start();
+    pair.agreeOnTerms(terms.apply(pair.defaultTerms()));
   }
 
   /**
