@@ -81,23 +81,14 @@ class ClearFlightsTest {
   }
 
   @Test
-  void alternativeThatStillMeetsAnOwnFlightIsNotOffered() {
+  void noAlternativeIsOfferedInASuspendedZone() {
     line.declare(SOUTH, line.crossing("CROW1", 0, "FL150", 7_200));
-    var block =
-        new NoticeRequest.Volume(
-            List.of(place(15, 0)),
-            "5 NM",
-            "FL010",
-            "FL400",
-            line.at(0).toString(),
-            line.at(14_400).toString(),
-            null);
-    line.declare(
-        NORTH,
-        NoticeRequest.Declare.builder("transit").label("GUNS").volumes(List.of(block)).build());
-    FlightCheck check = check(line.crossing("HAWK1", 0, "FL150", 7_200));
-    assertThat(check.ownFlights()).hasSize(1);
-    assertThat(check.alternative()).isNull();
+    NoticeRequest.Declare flight = line.crossing("HAWK1", 0, "FL150", 7_200);
+    assertThat(check(flight).alternative()).isNotNull();
+
+    suspendZone();
+    assertThat(check(flight).alternative()).isNull();
+    assertThat(check(flight).summary().toString()).contains("is known to be free", SUSPENDED);
   }
 
   @Test
