@@ -34,7 +34,8 @@ public final class PrivateStore implements Closeable {
           AppliedPlanStore.CREATE_PLAN_TABLE_SQL,
           DeclarationKeyStore.CREATE_TABLE_SQL,
           HandoverNoteStore.CREATE_TABLE_SQL,
-          PrivateRecovery.CREATE_TABLE_SQL);
+          PrivateRecovery.CREATE_TABLE_SQL,
+          ReviewedAreaStore.CREATE_TABLE_SQL);
 
   private final NodeDatabase database;
   private final PrivateRecovery recovery;

@@ -37,7 +37,8 @@ class FlightDataTest {
 
     assertThat(unlisted)
         .as("the tables that belong to no flight; any other must be listed in FlightData")
-        .containsExactlyInAnyOrder("applied_plan", "declaration_key", "handover_note", "recovery");
+        .containsExactlyInAnyOrder(
+            "applied_plan", "declaration_key", "handover_note", "recovery", "reviewed_area");
   }
 
   @Test
