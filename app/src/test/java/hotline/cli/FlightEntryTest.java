@@ -148,7 +148,8 @@ class FlightEntryTest {
     assertThat(
             postForm(
                 northApi, "/act/check", typing + "where=" + ZURICH_ROUTE + "&when=+30 for 30 min"))
-        .contains("Route Zurich to ", "Ground speed 248 kt.", "up to 2.5 NM from the centre line");
+        .contains(
+            "Route Zurich to ", "Ground speed 248 kt.", "The pilot must stay on the centre line");
     Map.of(
             "where=Zurich to Zurich&when=+30&speed=250 kt",
             "where",
@@ -173,7 +174,7 @@ class FlightEntryTest {
         new NoticeRequest.Route(List.of(ZURICH_ROUTE), "FL050", null, null, "+30", null, "10 kt");
     Reply reply = northApi.submit(NoticeRequest.Declare.builder("patrol").route(slow).build());
     assertThat(reply.code()).isEqualTo("too-many-volumes");
-    assertThat(reply.sentence()).contains("8 h 32 min", "declare the route in parts");
+    assertThat(reply.sentence()).contains("256 volumes", "in parts");
   }
 
   private static String formatTimeOfDay(Instant at) {

@@ -171,7 +171,7 @@ class SortieEntryTest {
                 "checked=/act/notices&when=tomorrow 14:40&take-off-elevation=1465 ft"
                     + "&landing-elevation=1465 ft&"
                     + rows))
-        .containsPattern("data-note=\"where\"[^>]*>[^<]*early or late\\.\\s*<");
+        .containsPattern("data-note=\"where\"[^>]*>[^<]*of the planned times\\.\\s*<");
   }
 
   @Test

@@ -16,10 +16,18 @@ import java.util.Optional;
  * edge of its orbit, it is wherever it comes nearest to the other aircraft. It changes its level at
  * the slowest rate or at any faster one. It sets out for the level of a leg up to a minute late,
  * and begins its way to an orbit or a landing up to a minute before the slowest rate requires it.
+ *
+ * <p>An ordinary pilot also uses the default tolerances. The aircraft is then up to 5 NM off the
+ * line, on the side of the other aircraft. It is up to 2 minutes early or late, and gains or loses
+ * up to 15 % of the time on its legs. A slow one is up to 1,000 ft off its altitude.
  */
 final class FlownSortie {
   private static final double LATE_MAX_S = 27;
   private static final double LATITUDE_S = 59;
+  private static final double ORDINARY_LATE_MAX_S = 117;
+  private static final double ORDINARY_DRIFT_MAX = 0.15;
+  private static final double ORDINARY_OFF_LINE_M = 5 * NM_M;
+  private static final double ORDINARY_OFF_ALTITUDE_FT = 1_000;
 
   /** The time that a pilot keeps for each further change before an orbit or a landing. */
   private static final double RESERVE_S = 40;
@@ -36,17 +44,31 @@ final class FlownSortie {
   private final double[] legEndsS = new double[4];
   private final double entersOrbitS;
   private final double leavesOrbitS;
+  private final double offLineM;
+  private final double offLevelFt;
+
+  /** How far the pressure altitude exceeds the reading of the altimeter. */
+  private final double altimeterFt;
+
+  /** The share of its time on the legs that the aircraft loses. It is negative if it gains. */
+  private final double drift;
 
   /**
    * Flies a plan.
    *
    * @param weatherFt how far a pressure altitude exceeds the altitude on this day
    */
-  FlownSortie(SortiePlan plan, long weatherFt, Chance chance) {
+  FlownSortie(SortiePlan plan, boolean isOrdinary, long weatherFt, Chance chance) {
     this.plan = plan;
     this.chance = chance;
     double metresPerS = (double) plan.knots() * NM_M / 3_600;
-    double timeS = (double) plan.takeOffS() + LATE_MAX_S * (2 * drawShare() - 1);
+    double lateness = 2 * drawShare() - 1;
+    double timeS =
+        (double) plan.takeOffS() + (isOrdinary ? ORDINARY_LATE_MAX_S : LATE_MAX_S) * lateness;
+    drift = isOrdinary ? ORDINARY_DRIFT_MAX * lateness : 0;
+    offLineM = isOrdinary ? ORDINARY_OFF_LINE_M : 0;
+    offLevelFt = isOrdinary && plan.isSlow() ? ORDINARY_OFF_ALTITUDE_FT * (2 * drawShare() - 1) : 0;
+    altimeterFt = plan.isSlow() ? (double) weatherFt : 0;
     for (int leg = 0; leg < 4; leg++) {
       legStartsS[leg] = timeS + (double) (leg == ORBIT_POINT ? plan.orbitS() : 0);
       timeS = legStartsS[leg] + wayOf(leg).lengthM() / metresPerS;
@@ -60,7 +82,9 @@ final class FlownSortie {
     climbs.add(new Climb(legStartsS[0], legStartsS[0], groundFt, groundFt));
     setOut(0, legStartsS[0], entersOrbitS - 2 * RESERVE_S);
     setOut(1, legStartsS[1], entersOrbitS - RESERVE_S);
-    arrive((double) plan.orbitFloorFt() + drawShare() * SortiePlan.ORBIT_DEPTH_FT, entersOrbitS);
+    arrive(
+        altimeterFt + (double) plan.orbitFloorFt() + drawShare() * SortiePlan.ORBIT_DEPTH_FT,
+        entersOrbitS);
     setOut(2, chance.oneIn(2) ? legStartsS[2] : leavesOrbitS, legEndsS[3] - 2 * RESERVE_S);
     setOut(3, legStartsS[3], legEndsS[3] - RESERVE_S);
     arrive(groundFt, legEndsS[3]);
@@ -81,7 +105,7 @@ final class FlownSortie {
 
   private void setOut(int leg, double atS, double byS) {
     Climb last = climbs.getLast();
-    double toFt = (double) plan.levelsFt().get(leg);
+    double toFt = (double) plan.levelsFt().get(leg) + altimeterFt + offLevelFt;
     double startS = Math.max(last.endS(), atS + LATITUDE_S * drawShare());
     climbs.add(new Climb(startS, Math.min(byS, startS + drawDurationS(toFt)), last.toFt(), toFt));
   }
@@ -128,20 +152,40 @@ final class FlownSortie {
   }
 
   private double radiusAtM(double timeS) {
-    return orbitsAt(timeS) ? (double) plan.radiusNm() * NM_M : 0;
+    return orbitsAt(timeS) ? (double) plan.radiusNm() * NM_M : offLineM;
+  }
+
+  /** Returns when the aircraft really is where it would be at the given time without its drift. */
+  private double realS(double timeS) {
+    double flownS = 0;
+    for (int leg = 0; leg < 4; leg++) {
+      flownS += Math.clamp(timeS - legStartsS[leg], 0, legEndsS[leg] - legStartsS[leg]);
+    }
+    return timeS + drift * flownS;
+  }
+
+  /** Returns the inverse of {@link #realS}. Each step divides the error by more than six. */
+  private double undriftedS(double realS) {
+    double timeS = realS;
+    for (int step = 0; drift != 0 && step < 6; step++) {
+      timeS += realS - realS(timeS);
+    }
+    return Math.clamp(timeS, legStartsS[0], legEndsS[3]);
   }
 
   /** Returns the first instant at which this aircraft and another are within both minima. */
   Optional<Approach> findLossOfSeparation(FlownSortie other) {
     double startS = Math.max(legStartsS[0], other.legStartsS[0]);
-    double endS = Math.min(legEndsS[3], other.legEndsS[3]);
+    double endS = Math.min(realS(legEndsS[3]), other.realS(other.legEndsS[3]));
     for (double timeS = startS; timeS < endS; timeS += STEP_S) {
-      double verticalFt = Math.abs(feetAt(timeS) - other.feetAt(timeS));
+      double oneS = undriftedS(timeS);
+      double otherS = other.undriftedS(timeS);
+      double verticalFt = Math.abs(feetAt(oneS) - other.feetAt(otherS));
       if (verticalFt < SeparationModel.VERTICAL_MINIMUM_FT - 1) {
         double horizontalM =
-            centreAt(timeS).minus(other.centreAt(timeS)).lengthM()
-                - radiusAtM(timeS)
-                - other.radiusAtM(timeS);
+            centreAt(oneS).minus(other.centreAt(otherS)).lengthM()
+                - radiusAtM(oneS)
+                - other.radiusAtM(otherS);
         if (horizontalM < SeparationModel.HORIZONTAL_MINIMUM_M - PROJECTION_ERROR_MAX_M) {
           return Optional.of(new Approach(timeS, Math.max(0, horizontalM), verticalFt));
         }

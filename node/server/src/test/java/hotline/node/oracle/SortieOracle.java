@@ -37,10 +37,16 @@ public final class SortieOracle {
   private final Map<String, String> labelsById = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
   private final Map<String, Integer> countBySituation = new TreeMap<>();
+  private final boolean hasOrdinaryPilots;
   private int stageCount;
 
-  /** Declares and flies the sorties of each seed. The line must have the default terms. */
-  public SortieOracle(TwoNodes line, List<Long> seeds) {
+  /**
+   * Declares and flies the sorties of each seed. The line must have the default terms.
+   *
+   * @param hasOrdinaryPilots whether the pilots use the default tolerances, and half fly slowly
+   */
+  public SortieOracle(TwoNodes line, List<Long> seeds, boolean hasOrdinaryPilots) {
+    this.hasOrdinaryPilots = hasOrdinaryPilots;
     driver = new TwoNodeDriver(line);
     Instant epoch = TwoNodes.START.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(3));
     for (long seed : seeds) {
@@ -48,6 +54,7 @@ public final class SortieOracle {
       List<String> labels = new ArrayList<>();
       for (int i = 0; i < SORTIES_PER_SEED; i++) {
         var plan = SortiePlan.draw(seed + "/" + i, TwoNodeDriver.PARTY_NAMES.get(i % 2), chance);
+        plan = hasOrdinaryPilots && i % 4 < 2 ? plan.slowed() : plan;
         driver.submit(plan.party(), plan.toRequest(Site.of(seed, epoch)));
         plansByLabel.put(plan.label(), plan);
         labels.add(plan.label());
@@ -132,8 +139,9 @@ public final class SortieOracle {
         IntStream.range(0, FLIGHTS_PER_PAIR)
             .mapToObj(_ -> {
               long weatherFt = chance.between(-1_500, 1_500);
-              return new FlownSortie(one, weatherFt, chance)
-                  .findLossOfSeparation(new FlownSortie(other, weatherFt, chance));
+              return new FlownSortie(one, hasOrdinaryPilots, weatherFt, chance)
+                  .findLossOfSeparation(
+                      new FlownSortie(other, hasOrdinaryPilots, weatherFt, chance));
             })
             .flatMap(Optional::stream)
             .findFirst();

@@ -11,14 +11,16 @@ import net.sf.geographiclib.GeodesicData;
  * A random sortie as its pilot knows it. It leads from a base over one point to an orbit, and over
  * another point back to the base.
  *
+ * @param isSlow whether it flies below 200 kt, and at altitudes instead of flight levels
  * @param points the base, the three points in the air, and the base again
- * @param levelsFt the pressure altitude on the way to each point but the first
+ * @param levelsFt the level on the way to each point but the first
  * @param orbitFloorFt the floor of the orbit, which is 1,000 ft deep
  */
 record SortiePlan(
     String label,
     String party,
     boolean isBroad,
+    boolean isSlow,
     long takeOffS,
     long elevationFt,
     long knots,
@@ -56,6 +58,7 @@ record SortiePlan(
         label,
         party,
         chance.oneIn(6),
+        false,
         60 * chance.between(0, 40),
         isNorth ? 1_400 : 200,
         10 * chance.between(24, 36),
@@ -67,11 +70,30 @@ record SortiePlan(
         chance.between(4, 10));
   }
 
+  /** Returns this sortie at half its speed, with altitudes in place of its flight levels. */
+  SortiePlan slowed() {
+    return new SortiePlan(
+        label,
+        party,
+        isBroad,
+        true,
+        takeOffS,
+        elevationFt,
+        knots / 2,
+        slowestFpm,
+        points,
+        levelsFt,
+        orbitFloorFt,
+        orbitS,
+        radiusNm);
+  }
+
   SortiePlan movedBy(long feet, long seconds) {
     return new SortiePlan(
         label,
         party,
         isBroad,
+        isSlow,
         takeOffS + seconds,
         elevationFt,
         knots,
@@ -110,8 +132,8 @@ record SortiePlan(
         .build();
   }
 
-  private static String level(long feet) {
-    return String.format(Locale.ROOT, "FL%03d", feet / 100);
+  private String level(long feet) {
+    return isSlow ? feet + " ft AMSL" : String.format(Locale.ROOT, "FL%03d", feet / 100);
   }
 
   private static String write(Site site, Point point) {

@@ -2,7 +2,6 @@ package hotline.node.config;
 
 import hotline.api.view.traffic.FeedKind;
 import hotline.connectors.tak.TakSettings;
-import hotline.flight.Tolerances;
 import hotline.node.base.SettingChecks;
 import hotline.node.peer.ExternalWitness;
 import hotline.node.site.ListenAddress;
@@ -11,7 +10,6 @@ import hotline.node.site.TrustedProxies;
 import hotline.oidc.SsoConfig;
 import hotline.record.statement.Mode;
 import hotline.safetynet.flight.MemberNames;
-import hotline.text.BadInput;
 import hotline.traffic.track.SilenceLimits;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -169,33 +166,6 @@ record Settings(
             example =
                 "{phones = {kind = 'ntfy', url = 'https://ntfy.example.org', topic = 'duty'}}")
         Map<String, Map<String, Object>> connectors) {
-
-  record TolerancesSection(
-      @Setting(help = "The whole width around the centre line.", defaultValue = "'10 NM'")
-          String width,
-      @Setting(
-              help = "The margin in time at a take-off, and its growth with the time flown.",
-              defaultValue = "'2 min + 15 %'")
-          String margin,
-      @Setting(
-              help = "The tolerance above and below a single altitude, below 200 kt.",
-              defaultValue = "'1000 ft'")
-          String vertical) {
-    Tolerances toTolerances() {
-      return new Tolerances(
-          parse("width", () -> Tolerances.parseWidthMm(width)),
-          parse("margin", () -> Tolerances.Margin.parse(margin)),
-          parse("vertical", () -> Tolerances.parseVerticalFeet(vertical)));
-    }
-
-    private static <T> T parse(String key, Supplier<T> parser) {
-      try {
-        return parser.get();
-      } catch (BadInput error) {
-        throw new IllegalArgumentException("tolerances: " + key + ": " + error.getMessage(), error);
-      }
-    }
-  }
 
   record Separation(
       @Setting(

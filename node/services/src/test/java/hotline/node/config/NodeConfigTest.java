@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.flight.Tolerances;
 import hotline.node.peer.ExternalWitness;
 import hotline.node.site.ListenAddress;
 import hotline.record.statement.Mode;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -341,6 +343,18 @@ class NodeConfigTest {
    */
   @GateTest
   @Test
+  void tolerancesHaveTheirDefaultsUnlessThePartySetsOthers() {
+    Function<String, Tolerances> read =
+        toml -> NodeConfigFile.parse("party = 'a'\n" + toml).toNodeConfig(DATA_FOLDER).tolerances();
+
+    assertThat(read.apply("")).isEqualTo(Tolerances.DEFAULT);
+    assertThat(read.apply("[tolerances]\nwidth = '0 NM'\nmargin = '30 s'"))
+        .isEqualTo(new Tolerances(0, new Tolerances.Margin(30_000_000, 0), 1_000));
+    assertThatThrownBy(() -> read.apply("tolerances.margin = '2 h'"))
+        .hasMessageContaining("tolerances: margin: Give a margin in time of up to 60 min");
+  }
+
+  @Test
   void everySettingNeedsARestartOrIsReloaded() {
     List<String> restartExamples =
         List.of(
@@ -362,6 +376,7 @@ class NodeConfigTest {
             "posts = ['a']",
             "officer = 'Ann'",
             "disclosure = 'broad'",
+            "tolerances = {width = '0 NM'}",
             "profiles = {south = 'urgent'}",
             "peers = {south = 'http://127.0.0.1:1'}",
             "witnesses = {'" + WITNESS_VERIFIER_KEY + "' = 'https://w.example/'}",

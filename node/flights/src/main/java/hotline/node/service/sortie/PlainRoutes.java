@@ -116,6 +116,8 @@ final class PlainRoutes {
                 SortieBuilder.flightTimeUs(
                     points.get(i - 1).distanceMm(points.get(i)), centiknots / 100.0))
             .sum();
-    return Math.abs(times.startUs() + flownUs - times.endUs());
+    long lateUs = times.startUs() + flownUs - times.endUs();
+    // A second too early would show as the minute before.
+    return lateUs < 0 ? 1 - lateUs : lateUs;
   }
 }

@@ -2,6 +2,7 @@ package hotline.node.scenario.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.flight.Tolerances;
 import hotline.node.oracle.SeparationChecker;
 import hotline.node.oracle.SeparationOracle;
 import hotline.node.oracle.SortieOracle;
@@ -13,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that flights shown as free of conflict are really separated. Random flights are declared on
@@ -69,11 +72,14 @@ class SeparationOracleTest {
     }
   }
 
-  @Test
-  void sortiesThatLoseSeparationAreShownAsConflicts(@TempDir Path folder) throws IOException {
+  @ParameterizedTest(name = "with the default tolerances: {0}")
+  @ValueSource(booleans = {false, true})
+  void sortiesThatLoseSeparationAreShownAsConflicts(boolean hasDefaults, @TempDir Path folder)
+      throws IOException {
     List<Long> seeds = Suite.selectSeeds(2 * MIN_SORTIE_SEED_COUNT, 30).boxed().toList();
-    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
-      var oracle = new SortieOracle(line, seeds);
+    try (TwoNodes line = new TwoNodes(folder)) {
+      line.tolerances = hasDefaults ? Tolerances.DEFAULT : Tolerances.NONE;
+      var oracle = new SortieOracle(line.start().agreeOnTerms(), seeds, hasDefaults);
       oracle.shiftAtRandom();
       oracle.applyPlans();
 
@@ -86,6 +92,15 @@ class SeparationOracleTest {
                 "after shifts: lost",
                 "after shifts: clear");
       }
+    }
+  }
+
+  /** Shows that the oracle's pilots go far enough to detect missing tolerances. */
+  @Test
+  void ordinaryPilotsLoseSeparationUnseenWithoutTheTolerances(@TempDir Path folder)
+      throws IOException {
+    try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
+      assertThat(new SortieOracle(line, List.of(1L, 2L), true).violations()).isNotEmpty();
     }
   }
 
