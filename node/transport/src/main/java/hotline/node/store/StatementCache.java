@@ -34,7 +34,7 @@ final class StatementCache implements AutoCloseable {
   /**
    * Runs an SQL statement with the given parameters, and caches it for reuse. A statement that
    * fails is not cached, because the driver may have finalised it. A statement without parameters
-   * is not cached either, because a PRAGMA can take effect when it is compiled.
+   * is cached only if it is a SELECT, because a PRAGMA can take effect when it is compiled.
    */
   <T> T run(String sql, @Nullable Object[] parameters, StatementExecutor<T> execution)
       throws SQLException {
@@ -47,7 +47,8 @@ final class StatementCache implements AutoCloseable {
       }
       T result = execution.run(statement);
       statement.clearParameters();
-      retained = parameters.length > 0 && idleStatements.putIfAbsent(sql, statement) == null;
+      boolean isReusable = parameters.length > 0 || sql.startsWith("SELECT ");
+      retained = isReusable && idleStatements.putIfAbsent(sql, statement) == null;
       if (idleStatements.size() > CACHED_STATEMENTS_MAX) {
         idleStatements.pollFirstEntry().getValue().close();
       }
