@@ -49,9 +49,10 @@ run_tests() {
   done
   shift 2
   # Jazzer only replays its stored inputs. Its hooks would slow all other tests threefold.
+  # Surefire deletes its tempDir when it ends, so steps that run at the same time must not share it.
   step "$name tests" nice -n "${niceness:-0}" mvn -B -q -T1 --fail-at-end -Pfull -Dcompiled -Denforcer.skip \
     -Dexec.skip -Dmaven.resources.skip -Dmaven.test.failure.ignore -Dhotline.step="$name" -Dtest.reports="$name" \
-    -Djazzer.hooks=false -Dsurefire.timeout=10800 "$@"
+    -DtempDir="surefire-$name" -Djazzer.hooks=false -Dsurefire.timeout=10800 "$@"
 }
 
 # run_simulated NAME MODULES MAVEN-ARGUMENT...: runs the simulated tests on all cores.
