@@ -39,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that a change of host loses no suspension, and cannot lower the version of the rules. */
 @GateTest
 @Timeout(400)
-@RealTime
 class ChangeOfHostTrustTest {
   private ThreePartyLine line;
 
@@ -66,6 +65,7 @@ class ChangeOfHostTrustTest {
 
   @Test
   @LongTest
+  @RealTime
   void suspensionThatTheOldHostClaimedToRefuseSurvives() throws Exception {
     HttpsServer oldHost = answerAsNorth(409);
     try {

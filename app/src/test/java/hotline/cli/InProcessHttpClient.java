@@ -58,7 +58,9 @@ final class InProcessHttpClient extends HttpClient {
     HttpResponse.BodySubscriber<T> body = reader.apply(head);
     try (var publisher = new SubmissionPublisher<List<ByteBuffer>>(Runnable::run, 1)) {
       publisher.subscribe(body);
-      int _ = publisher.submit(List.of(ByteBuffer.wrap(bytes)));
+      if (bytes.length > 0) {
+        int _ = publisher.submit(List.of(ByteBuffer.wrap(bytes)));
+      }
     }
     return new Response<>(
         request, head.statusCode(), head.headers(), body.getBody().toCompletableFuture().join());

@@ -11,15 +11,21 @@ import hotline.testkit.TestClock;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Runs the nodes of a test line in the test's process, in simulated or in real time. */
-interface LineNodes {
+public interface LineNodes {
   /** Returns real nodes if the running test is marked for them, and simulated ones otherwise. */
   static LineNodes forRunningTest() {
     return TestClock.isRealTime() ? new RealNodes() : new SimulatedNodes();
+  }
+
+  /** Returns simulated nodes whose time begins at {@code start}, and whose host uses Ratis. */
+  static LineNodes simulatedWithRatis(Instant start) {
+    return SimulatedNodes.withRatis(start);
   }
 
   /** Returns the simulated nodes that are running, or else the means to wait for real ones. */
@@ -39,6 +45,9 @@ interface LineNodes {
 
   /** Lets time pass until the condition holds, and fails after two minutes. */
   void waitUntil(BooleanSupplier condition, Supplier<String> description);
+
+  /** Works like {@link #waitUntil}, but evaluates an expensive condition only at an interval. */
+  void pollUntil(Duration interval, BooleanSupplier condition, Supplier<String> description);
 
   /** Nodes with threads, ports and Ratis, as {@code hotline up} starts them. */
   record RealNodes() implements LineNodes {
@@ -67,8 +76,14 @@ interface LineNodes {
 
     @Override
     public void waitUntil(BooleanSupplier condition, Supplier<String> description) {
+      pollUntil(Duration.ofMillis(50), condition, description);
+    }
+
+    @Override
+    public void pollUntil(
+        Duration interval, BooleanSupplier condition, Supplier<String> description) {
       Await.atMost(Duration.ofMinutes(2))
-          .pollingEvery(Duration.ofMillis(50))
+          .pollingEvery(interval)
           .until(condition::getAsBoolean, description);
     }
   }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @GateTest
 class RealTimeStageTest {
   /** Lower this limit when a class leaves the stage. To add a class, convert another one. */
-  private static final int CLASSES_MAX = 89;
+  private static final int CLASSES_MAX = 71;
 
   private static final Pattern CLASS_MARK_PATTERN = Pattern.compile("(?m)^@\\w+");
   private static final Pattern SUPERCLASS_PATTERN =

@@ -45,7 +45,6 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(180)
 @GateTest
-@RealTime
 class ReleasedFoldersTest {
   @TempDir private Path temp;
   private Clock releaseClock = Clock.systemUTC();
@@ -73,6 +72,7 @@ class ReleasedFoldersTest {
   }
 
   @Test
+  @RealTime
   void foldersOfRelease010OpenWithAllTheirData() throws Exception {
     unpackRelease(Released.V0_1_0);
     String northAddress = TwoPartyLine.freeAddress();
@@ -106,6 +106,7 @@ class ReleasedFoldersTest {
   }
 
   @Test
+  @RealTime
   void foldersOfRelease020OpenWithAllTheirData() throws Exception {
     unpackRelease(Released.V0_2_0);
     String northAddress = TwoPartyLine.freeAddress();
@@ -131,6 +132,7 @@ class ReleasedFoldersTest {
   }
 
   @Test
+  @RealTime
   void backupsOfRelease020AreRestored() throws Exception {
     unpackRelease(Released.V0_2_0);
     northDataDirectory = temp.resolve("restored-north");

@@ -5,7 +5,10 @@ import hotline.console.Console;
 import hotline.node.base.StepThreads;
 import hotline.node.cache.CacheFolder;
 import hotline.node.config.NodeConfig;
+import hotline.node.order.BlockingSequencer;
 import hotline.node.order.DirectSequencer;
+import hotline.node.order.RatisSequencer;
+import hotline.node.order.Sequencer;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerTransport;
 import hotline.node.store.NodeDatabase;
@@ -29,13 +32,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes of one line in simulated time, from {@link #START}. They use real folders, but open no
- * ports: commands reach their routes through an {@link InProcessHttpClient}. Time passes only in
- * {@link #waitUntil} and during requests, so a test must not call the nodes from several threads.
+ * The nodes of one line in simulated time. They use real folders, but open no ports: commands reach
+ * their routes through an {@link InProcessHttpClient}. Time passes only in {@link #waitUntil} and
+ * during requests, so a test must not call the nodes from several threads.
  */
 final class SimulatedNodes implements LineNodes {
   /** A time in the past, so that no command, which prints by the system's date, finds it today. */
-  private static final Instant START = Instant.parse("2027-01-05T09:17:23.456Z");
+  static final Instant START = Instant.parse("2027-01-05T09:17:23.456Z");
 
   private static final Duration REQUEST_DELAY = Duration.ofMillis(5);
   private static final Duration WAIT_TIMEOUT = Duration.ofMinutes(2);
@@ -43,10 +46,27 @@ final class SimulatedNodes implements LineNodes {
   /** The instance that has started a node most recently, as long as one of its nodes runs. */
   private static volatile @Nullable SimulatedNodes active;
 
-  private final StepThreads threads = new StepThreads(START);
+  private final StepThreads threads;
+  private final Sequencer.Factory sequencerFactory;
   private final List<RunningNode> nodes = new ArrayList<>();
 
   private record RunningNode(NodeConfig config, Node node, LineServer server) {}
+
+  /** Creates a line whose time begins at {@link #START}, and whose host does not use Ratis. */
+  SimulatedNodes() {
+    this(START, DirectSequencer::onCallingThread);
+  }
+
+  private SimulatedNodes(Instant start, Sequencer.Factory sequencerFactory) {
+    threads = new StepThreads(start);
+    this.sequencerFactory = sequencerFactory;
+  }
+
+  /** Creates a line whose host uses Ratis. No time passes while it orders a statement. */
+  static SimulatedNodes withRatis(Instant start) {
+    return new SimulatedNodes(
+        start, (folder, machine) -> new BlockingSequencer(RatisSequencer.of(folder, machine)));
+  }
 
   /** Returns the simulated nodes that the running test uses, if there are any. */
   static Optional<SimulatedNodes> active() {
@@ -87,7 +107,7 @@ final class SimulatedNodes implements LineNodes {
                 _ -> new InProcessTransport(),
                 false,
                 threads,
-                DirectSequencer::onCallingThread,
+                sequencerFactory,
                 NodeDatabase.Opener.FILE_OPENER,
                 CacheFolder.SNAPSHOT_INTERVAL_ENTRIES));
     Path data = config.data();
@@ -123,6 +143,18 @@ final class SimulatedNodes implements LineNodes {
   public void waitUntil(BooleanSupplier condition, Supplier<String> description) {
     if (!threads.advanceUntil(condition, WAIT_TIMEOUT)) {
       throw new AssertionError("timed out waiting for: " + description.get());
+    }
+  }
+
+  @Override
+  public void pollUntil(
+      Duration interval, BooleanSupplier condition, Supplier<String> description) {
+    Instant deadline = threads.instant().plus(WAIT_TIMEOUT);
+    while (!condition.getAsBoolean()) {
+      if (threads.instant().isAfter(deadline)) {
+        throw new AssertionError("timed out waiting for: " + description.get());
+      }
+      threads.advance(interval);
     }
   }
 

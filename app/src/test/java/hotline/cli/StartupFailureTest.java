@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.command.ExitCode;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,7 +30,6 @@ import tools.jackson.databind.JsonNode;
  */
 @Timeout(180) // A node that started despite the fault would never exit.
 @GateTest
-@RealTime
 class StartupFailureTest {
   private static final byte[] LOOPBACK_ADDRESS_BYTES = {127, 0, 0, 1};
 
@@ -40,7 +38,7 @@ class StartupFailureTest {
 
   @BeforeEach
   void createFolders() throws IOException {
-    line = new TwoPartyLine(temp);
+    line = new TwoPartyLine(temp).useRatis();
   }
 
   @AfterEach
@@ -122,6 +120,7 @@ class StartupFailureTest {
   @Test
   void missingIdentityFilesAreNeverRecreated() throws IOException {
     line.startBothNodes();
+    long _ = TwoPartyLine.awaitConfirmed(line.northData);
     line.close();
     for (String name : new String[] {"keys", "genesis.cbor", "hotline.toml"}) {
       Path original = line.northData.resolve(name);

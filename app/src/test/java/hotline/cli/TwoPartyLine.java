@@ -30,7 +30,7 @@ import tools.jackson.databind.node.MissingNode;
 public final class TwoPartyLine implements AutoCloseable {
 
   private final Path folder;
-  private final LineNodes runner = LineNodes.forRunningTest();
+  private LineNodes runner = LineNodes.forRunningTest();
   private final Map<Path, Node> nodes = new HashMap<>();
 
   /** North's data folder. */
@@ -106,6 +106,12 @@ public final class TwoPartyLine implements AutoCloseable {
   private static String freePortSuffix() throws IOException {
     String address = freeAddress();
     return address.substring(address.lastIndexOf(':'));
+  }
+
+  /** Makes a simulated host use Ratis. Call this before a node starts. */
+  TwoPartyLine useRatis() {
+    runner = SimulatedNodes.withRatis(SimulatedNodes.START);
+    return this;
   }
 
   /** Starts both nodes. */
@@ -207,7 +213,7 @@ public final class TwoPartyLine implements AutoCloseable {
   }
 
   /** Returns a client for the running nodes, which needs no socket if they are simulated. */
-  static HttpClient newHttpClient() {
+  public static HttpClient newHttpClient() {
     return LineNodes.running().commandEnvironment().clientFactory().apply(HttpClient.newBuilder());
   }
 

@@ -2,17 +2,15 @@ package hotline.cli.features;
 
 import hotline.cli.Cli;
 import hotline.cli.Cli.CommandResult;
+import hotline.cli.LineNodes;
 import hotline.cli.setup.PartyFolder;
-import hotline.console.Console;
 import hotline.node.config.NodeConfigFile;
-import hotline.node.peer.HttpPeerTransport;
-import hotline.node.wiring.Environment;
 import hotline.node.wiring.Node;
 import hotline.testkit.Released;
+import hotline.testkit.TestClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,9 +29,18 @@ interface Build {
   InstantSource clock();
 
   /** The build under test, which runs in the test's own process. */
-  record Current(InstantSource clock) implements Build {
+  record Current(InstantSource clock, LineNodes nodes) implements Build {
+    /** Creates a build whose nodes run in real time. */
+    Current(InstantSource clock) {
+      this(clock, new LineNodes.RealNodes());
+    }
+
     /** Returns the current build with a clock that starts when a release's data was valid. */
     static Current atTimeOf(Released release) {
+      if (!TestClock.isRealTime()) {
+        LineNodes nodes = LineNodes.simulatedWithRatis(release.timeAtWhichStoredDataIsValid());
+        return new Current(nodes.clock(), nodes);
+      }
       Duration offset = Duration.between(Instant.now(), release.timeAtWhichStoredDataIsValid());
       return new Current(Clock.offset(Clock.systemUTC(), offset));
     }
@@ -46,11 +53,9 @@ interface Build {
     @Override
     public Closeable startNode(Path data) throws IOException {
       Node node =
-          Node.start(
-              PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings(),
-              Console::new,
-              new Environment(clock, new SecureRandom(), HttpPeerTransport::new, true));
-      return node::close;
+          nodes.start(
+              PartyFolder.open(NodeConfigFile.readFrom(data).toNodeConfig(data)).settings(), clock);
+      return () -> nodes.stop(node);
     }
   }
 }

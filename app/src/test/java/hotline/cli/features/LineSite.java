@@ -3,12 +3,15 @@ package hotline.cli.features;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.cli.Cli.CommandResult;
+import hotline.cli.LineNodes;
 import hotline.testkit.Await;
 import hotline.testkit.FreePort;
 import hotline.testkit.MockIdentityProvider;
 import hotline.testkit.RecordingHttpServer;
+import hotline.testkit.TestClock;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -22,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import tools.jackson.databind.JsonNode;
@@ -80,7 +84,7 @@ final class LineSite implements Closeable {
 
   /**
    * Replaces every address in the settings of the parties, because the ports of the site that wrote
-   * them may now belong to another program.
+   * them may now belong to another program. In simulated time, it also switches TLS off.
    */
   void relocate(String... parties) throws IOException {
     Map<String, String> replacements = new HashMap<>();
@@ -99,6 +103,13 @@ final class LineSite implements Closeable {
                   .matcher(text.replaceAll("http://localhost:\\d+", provider.issuer()))
                   .replaceAll(
                       address -> Objects.requireNonNull(replacements.get(address.group()))));
+      if (!TestClock.isRealTime()) {
+        edit(
+            file,
+            text ->
+                text.replaceAll("(?m)^peer-listen = .*", "plain-peers = true")
+                    .replace("https://127.0.0.1", "http://127.0.0.1"));
+      }
     }
   }
 
@@ -184,38 +195,49 @@ final class LineSite implements Closeable {
     return parse(result);
   }
 
+  /** Lets real or simulated time pass until a condition holds, and fails after two minutes. */
+  void pollUntil(Await.Condition<IOException> condition, Supplier<String> description) {
+    LineNodes.running()
+        .pollUntil(
+            Duration.ofMillis(200),
+            () -> {
+              try {
+                return condition.isSatisfied();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            },
+            description);
+  }
+
   /** Repeats a command until it succeeds with an output that satisfies the condition. */
   JsonNode await(String party, String command, Predicate<JsonNode> condition) throws IOException {
     var latest = new AtomicReference<>(new CommandResult(-1, "", ""));
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(100))
-        .until(
-            () -> {
-              latest.set(attempt(party, command));
-              return latest.get().code() == 0 && condition.test(parse(latest.get()));
-            },
-            () -> party + ": " + command + ", which returned " + latest);
+    pollUntil(
+        () -> {
+          latest.set(attempt(party, command));
+          return latest.get().code() == 0 && condition.test(parse(latest.get()));
+        },
+        () -> party + ": " + command + ", which returned " + latest);
     return parse(latest.get());
   }
 
   /** Waits until all running nodes have sent their statements and confirmed the same entries. */
   void awaitConfirmedRecord() throws IOException {
     List<Long> sizes = new ArrayList<>();
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(100))
-        .until(
-            () -> {
-              sizes.clear();
-              long waiting = 0;
-              for (String party : nodes.keySet()) {
-                JsonNode line = run(party, "status show").get("line");
-                sizes.add(line.at("/record/size").asLong());
-                sizes.add(line.at("/record/confirmedSize").asLong());
-                waiting += line.at("/outbox/waiting").asLong();
-              }
-              return waiting == 0 && sizes.stream().distinct().count() == 1;
-            },
-            () -> "a confirmed record, but the sizes are " + sizes);
+    pollUntil(
+        () -> {
+          sizes.clear();
+          long waiting = 0;
+          for (String party : nodes.keySet()) {
+            JsonNode line = run(party, "status show").get("line");
+            sizes.add(line.at("/record/size").asLong());
+            sizes.add(line.at("/record/confirmedSize").asLong());
+            waiting += line.at("/outbox/waiting").asLong();
+          }
+          return waiting == 0 && sizes.stream().distinct().count() == 1;
+        },
+        () -> "a confirmed record, but the sizes are " + sizes);
   }
 
   /** Returns a browser without cookies for a party's running node. */

@@ -2,7 +2,6 @@ package hotline.cli.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hotline.testkit.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -88,20 +87,18 @@ record Reading(String party, String command, JsonNode output) {
     List<Reading> pending = new ArrayList<>(loadAll(site));
     assertThat(pending).hasSizeGreaterThanOrEqualTo(countMin);
     List<String> differences = new ArrayList<>();
-    Await.atMost(Duration.ofMinutes(2))
-        .pollingEvery(Duration.ofMillis(200))
-        .until(
-            () -> {
-              differences.clear();
-              for (Reading each : List.copyOf(pending)) {
-                JsonNode output = site.await(each.party(), each.command(), _ -> true);
-                if (!differences.addAll(each.findDifferences(output))) {
-                  pending.remove(each);
-                }
-              }
-              return differences.isEmpty();
-            },
-            () -> "the saved output, but:\n" + String.join("\n", differences));
+    site.pollUntil(
+        () -> {
+          differences.clear();
+          for (Reading each : List.copyOf(pending)) {
+            JsonNode output = site.await(each.party(), each.command(), _ -> true);
+            if (!differences.addAll(each.findDifferences(output))) {
+              pending.remove(each);
+            }
+          }
+          return differences.isEmpty();
+        },
+        () -> "the saved output, but:\n" + String.join("\n", differences));
   }
 
   private static List<Reading> loadAll(LineSite site) throws IOException {

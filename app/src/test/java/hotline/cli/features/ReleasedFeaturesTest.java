@@ -22,14 +22,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks that the current build opens the lines on which the releases have used their features.
- * Each test names the releases that have recorded its line.
+ * Each test names the releases that have recorded its line. Only the tests in real time use the
+ * stored certificates; the others run without TLS.
  */
 @GateTest
 @Timeout(600)
-@RealTime
 class ReleasedFeaturesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_3_0")
+  @RealTime
   void everyKindOfStoredDataOpensWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("folders.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
@@ -43,6 +44,7 @@ class ReleasedFeaturesTest {
 
   @ParameterizedTest
   @EnumSource(from = "V0_4_0", to = "V0_9_0")
+  @RealTime
   void lineUnderRules3OpensWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("sharing.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {
@@ -80,6 +82,7 @@ class ReleasedFeaturesTest {
 
   @ParameterizedTest
   @EnumSource(from = "V0_7_0", to = "V0_9_0")
+  @RealTime
   void stripsAndReleasesOpenWhole(Released release, @TempDir Path folder) throws Exception {
     release.unpackZip("strips.zip", folder);
     try (LineSite site = new LineSite(Build.Current.atTimeOf(release), folder)) {

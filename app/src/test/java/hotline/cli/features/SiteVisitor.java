@@ -2,6 +2,8 @@ package hotline.cli.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.cli.TwoPartyLine;
+import hotline.testkit.TestClock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -172,7 +174,8 @@ final class SiteVisitor {
     if (!cookies.isEmpty()) {
       request.header("Cookie", cookieHeader());
     }
-    var response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpClient client = TestClock.isRealTime() ? HTTP : TwoPartyLine.newHttpClient();
+    var response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
     response.headers().allValues("Set-Cookie").forEach(this::storeCookie);
     return response;
   }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import hotline.node.order.OrderedMachine.Position;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what happens to a follower while it fetches the leader's state to catch up. */
 @GateTest
-@RealTime
 class GroupStateMachineTest {
   private static final long TERM = DrivenRaftFollower.RAFT_TERM;
   private static final long SNAPSHOT_INDEX = 20;

@@ -3,6 +3,7 @@ package hotline.node.scenario;
 import hotline.node.base.StepThreads;
 import hotline.node.base.Threads;
 import hotline.node.config.TrafficConfig;
+import hotline.node.order.BlockingSequencer;
 import hotline.node.order.Sequencer;
 import hotline.node.watch.feed.FeedDriver;
 import hotline.node.wiring.Node;

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Plays a node's feeds of the kind {@code CSV} in simulated time, as if they were live. */
-record SimulatedFeeds(StepThreads threads, Supplier<TrafficConfig> settings) implements FeedDriver {
+public record SimulatedFeeds(StepThreads threads, Supplier<TrafficConfig> settings)
+    implements FeedDriver {
   @Override
   public void start(Session session) {
     FeedConfig feed =

@@ -11,7 +11,6 @@ import hotline.node.config.NodeConfigFile;
 import hotline.node.keys.SecretFiles;
 import hotline.node.web.http.HttpListener;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how a node presents, renews and checks an organisation's certificate for the pages. */
-@RealTime
 class PageCertificateTest {
   private final Warnings warnings = new Warnings(InstantSource.system(), () -> {});
 

@@ -9,7 +9,6 @@ import hotline.node.order.OrderedMachine;
 import hotline.node.site.ListenAddress;
 import hotline.testkit.FreePort;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the Raft port of a host accepts only that host's machines and administrators. */
-@RealTime
 class RaftPortAuthenticationTest {
   private static final InstantSource CLOCK = InstantSource.system();
   private static final SecureRandom RANDOM = new SecureRandom();

@@ -5,14 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hotline.api.view.Views;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 @GateTest
-@RealTime
 class ThreadLoopTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

@@ -13,7 +13,6 @@ import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.Await;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a STOP is delivered despite other traffic, floods and errors. */
-@RealTime
 class UrgentLaneTest {
   private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(60);
 

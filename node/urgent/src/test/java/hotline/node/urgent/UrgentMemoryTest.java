@@ -9,7 +9,6 @@ import hotline.node.base.Warnings;
 import hotline.record.statement.Statement;
 import hotline.record.statement.StatementId;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a flood neither exhausts a node's memory nor evicts an active alarm. */
 @GateTest
-@RealTime
 class UrgentMemoryTest {
   /**
    * The number of statements in a flood. It is more than the store of urgent statements retains for

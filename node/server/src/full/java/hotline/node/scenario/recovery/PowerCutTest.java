@@ -9,7 +9,6 @@ import hotline.testkit.Chance;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.GateTest;
 import hotline.testkit.LongTest;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
  * lost in whole or in part, and every acknowledged statement must survive.
  */
 @GateTest
-@RealTime
 class PowerCutTest {
   private static final int POWER_CUT_COUNT = 12;
   private static final int MAX_ACKS_BEFORE_CUT = 60;

@@ -52,7 +52,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests calls between two real nodes, together with messages, rights and incidents. */
 @GateTest
-@RealTime
 class CallScenarioTest {
   private static final Visitor ANN = Visitor.of("Ann", Role.OFFICER, false);
   private static final Visitor BO = Visitor.of("Bo", Role.OFFICER, false);
@@ -62,7 +61,7 @@ class CallScenarioTest {
 
   @BeforeEach
   void setUp(@TempDir Path folder) throws IOException {
-    line = TwoNodes.inRealTime(folder).start().agreeOnTerms();
+    line = TwoNodes.forRunningTest(folder).start().agreeOnTerms();
   }
 
   @AfterEach
@@ -202,6 +201,7 @@ class CallScenarioTest {
   }
 
   @Test
+  @RealTime
   void callPassesASuspensionWithoutTheHostAndItsStalledStreamDoesNotHoldUpAStop()
       throws IOException {
     submit(line.south(), new StatusRequest.State(PartyState.SUSPENDED, null, null, "Enough."));

@@ -12,8 +12,6 @@ import hotline.api.view.MessagingViews;
 import hotline.api.view.SequencerState;
 import hotline.api.view.SignedBy;
 import hotline.api.view.Views;
-import hotline.node.base.Loop;
-import hotline.node.base.Threads;
 import hotline.node.keys.LineFolder;
 import hotline.node.keys.PartyKeys;
 import hotline.node.scenario.TwoNodes;
@@ -21,13 +19,11 @@ import hotline.record.note.Checkpoint;
 import hotline.record.note.NoteSigner;
 import hotline.record.tiles.LogStore;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,10 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
  * are recorded later.
  */
 @GateTest
-@RealTime
 class UrgentOnlyModeTest {
   private static final MessageRequest.Send STOP_REQUEST = messageRequest("STOP");
-  private static final Duration MAX_LOOP_PAUSE = Duration.ofMillis(100);
 
   @TempDir Path folder;
 
@@ -129,7 +123,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void stopsAreExchangedDespiteEachKindOfRecordDamage() throws Exception {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       List<String> stopIds = new ArrayList<>();
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         stopIds.addAll(
@@ -160,7 +154,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void recordedStopsRemainInEffectWithoutTheRecord() throws Exception {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       String ownStop = sendStop(line.south());
       line.waitUntil(
           () -> recordedStopIds(line.south()).contains(ownStop),
@@ -259,49 +253,14 @@ class UrgentOnlyModeTest {
     return api.messages().message(messageId).orElseThrow().delivery().answered() != null;
   }
 
-  /**
-   * A provider of real threads whose background loops pause for at most {@link #MAX_LOOP_PAUSE}
-   * between iterations.
-   */
-  private static final Threads FAST_POLLING_THREADS =
-      new Threads() {
-        private static Loop.IterationTask withShortPause(Loop.IterationTask iteration) {
-          return () -> {
-            Duration pause = iteration.run();
-            return pause.compareTo(MAX_LOOP_PAUSE) < 0 ? pause : MAX_LOOP_PAUSE;
-          };
-        }
-
-        @Override
-        public Loop newLoop(String name, Duration gather, Loop.IterationTask iteration) {
-          return Threads.system().newLoop(name, gather, withShortPause(iteration));
-        }
-
-        @Override
-        public Loop newDiskWriterLoop(String name, Duration gather, Loop.IterationTask iteration) {
-          return Threads.system().newDiskWriterLoop(name, gather, withShortPause(iteration));
-        }
-
-        @Override
-        public long nanoTime() {
-          return System.nanoTime();
-        }
-
-        @Override
-        public Duration allowedBlockingTime(Duration max) {
-          return max;
-        }
-      };
-
   @Test
   void recordReopensAutomaticallyOnceTheCauseIsFixed() throws Exception {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       for (String party : List.of(TwoNodes.SOUTH, TwoNodes.NORTH)) {
         line.stop(party);
         Path database = line.dataFolder(party).resolve("private.db");
         byte[] good = Files.readAllBytes(database);
         SqliteDamage.obstruct(database);
-        line.threads = FAST_POLLING_THREADS;
         line.start(party);
         String stop = sendStop(line.api(party));
         assertThat(line.api(party).urgentOnly()).isPresent();
@@ -322,7 +281,7 @@ class UrgentOnlyModeTest {
 
   @Test
   void alarmSoundsAndIsMarkedUnverifiedIfSavedKeysAreMissing() throws Exception {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).useRatis().start().agreeOnTerms()) {
+    try (TwoNodes line = new TwoNodes(folder).useRatis().start().agreeOnTerms()) {
       line.stop(TwoNodes.SOUTH);
       corruptLeafHashTiles(line.dataFolder(TwoNodes.SOUTH));
       Files.delete(line.dataFolder(TwoNodes.SOUTH).resolve("urgent.keys"));

@@ -6,7 +6,6 @@ import hotline.node.scenario.KillableHost;
 import hotline.testkit.Chance;
 import hotline.testkit.ChildJvmLauncher;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.testkit.Suite;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * has acknowledged is lost.
  */
 @GateTest
-@RealTime
 class HostProcessKillTest {
   private static final int TOTAL_KILL_COUNT = Suite.isLong() ? 200 : 20;
 

@@ -15,6 +15,7 @@ import hotline.node.scenario.TwoNodes;
 import hotline.node.store.DamagedDatabaseException;
 import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.SqliteDamage;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a node reports damaged databases, and continues to sound alerts and STOPs. */
 @GateTest
+@RealTime
 class DamagedDatabaseTest extends OutageScenario {
   private static EncounterLog log(LineApi api) {
     return api.encounters().encounterLog("", "", "alert", false, "", 0, 100);
@@ -35,7 +37,7 @@ class DamagedDatabaseTest extends OutageScenario {
         && warning.id().kind() == WarningKind.DATABASE_DAMAGED;
   }
 
-  private static void awaitSilentWarningAbout(LineApi api, List<String> databases) {
+  private void awaitSilentWarningAbout(LineApi api, List<String> databases) {
     await(
         api,
         "the warning names " + databases,
@@ -46,11 +48,11 @@ class DamagedDatabaseTest extends OutageScenario {
                 .anyMatch(text -> databases.stream().allMatch(text::contains)));
   }
 
-  private static void awaitLoggedAlert(LineApi api) {
+  private void awaitLoggedAlert(LineApi api) {
     await(api, "the alert is logged", () -> !log(api).encounters().isEmpty());
   }
 
-  private static void assertAlertAndStopWork(TwoNodes line) {
+  private void assertAlertAndStopWork(TwoNodes line) {
     assertThat(items(line.north(), ItemKind.PREDICTED_SEPARATION_LOSS)).isNotEmpty();
     var _ = awaitSound(line.north(), about(send(line.south(), MessageKind.STOP)));
   }

@@ -97,7 +97,7 @@ class DamagedVolumesTest extends OutageScenario {
 
   @Test
   void routeExpiresInSilenceUnlessItsFlightIsStillActive() throws IOException {
-    try (TwoNodes line = TwoNodes.inRealTime(folder).start()) {
+    try (TwoNodes line = use(new TwoNodes(folder)).start()) {
       line.agreeOnTerms(
           line.defaultTerms()
               .toDraft()

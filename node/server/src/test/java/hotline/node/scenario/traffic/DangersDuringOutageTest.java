@@ -16,6 +16,7 @@ import hotline.api.view.traffic.TrafficViews;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.Closeable;
 import java.util.function.Predicate;
@@ -49,6 +50,7 @@ class DangersDuringOutageTest extends OutageScenario {
 
   @ParameterizedTest
   @EnumSource(names = {"STALLED", "CLOSED"})
+  @RealTime
   void acknowledgedAlertStaysListedAndSilent(Outage outage) throws Exception {
     try (TwoNodes line = start(newLine(OURS, DARK))) {
       flyOurs(line);
@@ -63,6 +65,7 @@ class DangersDuringOutageTest extends OutageScenario {
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKED", "CLOSED"})
+  @RealTime
   void officerWarnsTheOtherParty(Outage outage) throws Exception {
     try (TwoNodes line = start(newLine(OURS, DARK))) {
       flyOurs(line);
@@ -77,6 +80,7 @@ class DangersDuringOutageTest extends OutageScenario {
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKED", "STALLED"})
+  @RealTime
   void keepOutThatGrowsOverOurAircraftSoundsUntilItIsLifted(Outage outage) throws Exception {
     try (TwoNodes line = start(newLine(OURS))) {
       flyOurs(line);
@@ -96,6 +100,7 @@ class DangersDuringOutageTest extends OutageScenario {
   }
 
   @Test
+  @RealTime
   void pagerThatIsAddedWhileTheRecordHangsIsPaged() throws Exception {
     try (RecordingHttpServer pager = new RecordingHttpServer();
         TwoNodes line = start(newLine(OURS, DARK))) {
@@ -115,6 +120,7 @@ class DangersDuringOutageTest extends OutageScenario {
 
   @ParameterizedTest
   @EnumSource(names = {"LOCKED", "CLOSED"})
+  @RealTime
   void feedThatIsReplacedDuringTheOutageIsChecked(Outage outage) throws Exception {
     try (TwoNodes line = start(newLine(OURS))) {
       flyOurs(line);

@@ -22,6 +22,7 @@ import hotline.node.scenario.paging.ManualSettings;
 import hotline.node.wiring.Node;
 import hotline.testkit.DtedWriter;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that a node runs without the parts that it cannot start, says so, and recovers. */
 @GateTest
+@RealTime
 class FailedPartsTest extends OutageScenario {
 
   private static final String SECRET = "whsec_MDEyMzQ1Njc4OWFiY2RlZjAxMjM0NTY3";
@@ -51,7 +53,7 @@ class FailedPartsTest extends OutageScenario {
     return api.connectors().connectorStatuses().stream().map(ConnectorStatus::state).toList();
   }
 
-  private static void assertStopSounds(TwoNodes line) {
+  private void assertStopSounds(TwoNodes line) {
     var _ = awaitSound(line.north(), about(send(line.south(), MessageKind.STOP)));
   }
 

@@ -25,6 +25,7 @@ import hotline.node.wiring.Node;
 import hotline.testkit.GateTest;
 import hotline.testkit.RealTime;
 import hotline.testkit.RecordingHttpServer;
+import hotline.testkit.TestClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -46,7 +47,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that dangers begin, sound and are acknowledged while the record cannot be read. */
 @GateTest
-@RealTime
 class LastKnownFlightsTest extends SharingScenario {
   /** The ways in which a record becomes unreadable. */
   enum Outage {
@@ -58,9 +58,9 @@ class LastKnownFlightsTest extends SharingScenario {
     CLOSED
   }
 
-  /** Starts both nodes with their ports, without which the list's rules have no threads. */
+  /** Starts both nodes. In real time they get ports, without which the rules have no threads. */
   private static TwoNodes start(TwoNodes line) throws IOException {
-    line.servesHttp = true;
+    line.servesHttp = TestClock.isRealTime();
     return line.start();
   }
 
@@ -173,11 +173,22 @@ class LastKnownFlightsTest extends SharingScenario {
   }
 
   @ParameterizedTest
-  @CsvSource({"HUNG_WRITE,north", "HUNG_READ,south", "CLOSED,north", "CLOSED,south"})
-  void newDangersSoundAndNothingIsSentUntilTheRecordReturns(Outage outage, String party)
+  @CsvSource({"HUNG_WRITE,north", "HUNG_READ,south"})
+  @RealTime
+  void newDangersSoundAndNothingIsSentWhileTheRecordHangs(Outage outage, String party)
       throws Exception {
+    assertDangersSoundAndNothingIsSent(outage, party);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"north", "south"})
+  void newDangersSoundAndNothingIsSentWhileTheRecordIsClosed(String party) throws Exception {
+    assertDangersSoundAndNothingIsSent(Outage.CLOSED, party);
+  }
+
+  private void assertDangersSoundAndNothingIsSent(Outage outage, String party) throws Exception {
     String other = party.equals(NORTH) ? SOUTH : NORTH;
-    try (TwoNodes line = TwoNodes.inRealTime(folder)) {
+    try (TwoNodes line = TwoNodes.forRunningTest(folder)) {
       TrafficConfig feed = ScriptedFlights.feed(folder.resolve("feed.csv"), OURS, DARK);
       TrafficConfig automatic =
           new TrafficConfig(
@@ -241,9 +252,18 @@ class LastKnownFlightsTest extends SharingScenario {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"HUNG_WRITE", "CLOSED"})
-  void keepOutThatArrivesDuringTheOutageIsChecked(Outage outage) throws Exception {
+  @Test
+  @RealTime
+  void keepOutThatArrivesWhileTheRecordHangsIsChecked() throws Exception {
+    assertKeepOutIsChecked(Outage.HUNG_WRITE);
+  }
+
+  @Test
+  void keepOutThatArrivesWhileTheRecordIsClosedIsChecked() throws Exception {
+    assertKeepOutIsChecked(Outage.CLOSED);
+  }
+
+  private void assertKeepOutIsChecked(Outage outage) throws Exception {
     try (TwoNodes line = newLine(OURS)) {
       start(line).agreeOnTerms();
       ScriptedFlights.activate(line, line.north(), "OURS", "47 N 8.05 E", 30_000);
@@ -269,9 +289,18 @@ class LastKnownFlightsTest extends SharingScenario {
     }
   }
 
-  @ParameterizedTest
-  @CsvSource({"HUNG_WRITE", "CLOSED"})
-  void sharedPositionsAreStillReceivedAndChecked(Outage outage) throws Exception {
+  @Test
+  @RealTime
+  void sharedPositionsAreCheckedWhileTheRecordHangs() throws Exception {
+    assertSharedPositionsAreChecked(Outage.HUNG_WRITE);
+  }
+
+  @Test
+  void sharedPositionsAreCheckedWhileTheRecordIsClosed() throws Exception {
+    assertSharedPositionsAreChecked(Outage.CLOSED);
+  }
+
+  private void assertSharedPositionsAreChecked(Outage outage) throws Exception {
     try (TwoNodes line = newLine(OURS)) {
       start(line).agreeOnTerms(termsWithSharing(line));
       String own = ScriptedFlights.activate(line, line.north(), "OURS", "47 N 8.1 E", 30_000);
@@ -290,6 +319,7 @@ class LastKnownFlightsTest extends SharingScenario {
   }
 
   @Test
+  @RealTime
   void dangerIsPagedWhileTheRecordHangs() throws Exception {
     try (RecordingHttpServer pager = new RecordingHttpServer();
         TwoNodes line = newLine(OURS, DARK)) {

@@ -3,6 +3,7 @@ package hotline.node.scenario.traffic;
 import static hotline.node.scenario.TwoNodes.NORTH;
 import static hotline.node.scenario.TwoNodes.assertSucceeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import hotline.api.Reply;
 import hotline.api.query.ItemKind;
@@ -16,7 +17,6 @@ import hotline.api.request.StripRequest;
 import hotline.api.request.TodoRequest;
 import hotline.api.view.NoticeStatus;
 import hotline.node.scenario.TwoNodes;
-import hotline.testkit.Await;
 import hotline.testkit.GateTest;
 import hotline.testkit.SqliteDamage;
 import java.io.IOException;
@@ -24,7 +24,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -42,10 +41,9 @@ class LostDataTest extends OutageScenario {
     ScriptedFlights.activate(line, north, "OURS", "47 N 8.05 E", 30_000);
     runFeed(north);
     Path inventory = line.dataFolder(NORTH).resolve("watched.json");
-    Await.atMost(Duration.ofSeconds(40))
-        .until(
-            () -> Files.exists(inventory) && Files.readString(inventory).contains("OURS"),
-            "the aircraft is noted");
+    line.waitUntil(
+        () -> Files.exists(inventory) && contentOf(inventory.toFile()).contains("OURS"),
+        "the aircraft is noted");
     return north.ownAircraft().strips().getFirst().number();
   }
 
@@ -55,8 +53,7 @@ class LostDataTest extends OutageScenario {
   }
 
   /** Checks that a loss sounds at each start until it is acknowledged, and then at none. */
-  private static void assertSoundsOnce(TwoNodes line, Predicate<TodoItem> isLoss)
-      throws IOException {
+  private void assertSoundsOnce(TwoNodes line, Predicate<TodoItem> isLoss) throws IOException {
     acknowledge(restart(line), isLoss);
     LineApi north = restart(line);
     assertThat(north.todo().readList(TodoApi.Patience.LONG).items())
@@ -126,8 +123,8 @@ class LostDataTest extends OutageScenario {
   void clockThatIsAheadDoesNotEndTheAlarmForLostVolumes(int days) throws IOException {
     try (TwoNodes line = startWithoutFeeds()) {
       assertSucceeded(line.north().submit(line.circleNotice("47 N 8 E", "5 NM", 30_000, 60)));
-      Await.atMost(Duration.ofSeconds(40))
-          .until(() -> !line.north().notices().notices(false).isEmpty(), "the flight is recorded");
+      line.waitUntil(
+          () -> !line.north().notices().notices(false).isEmpty(), "the flight is recorded");
       line.stop(NORTH);
       Files.delete(line.dataFolder(NORTH).resolve("private.db"));
       SqliteDamage.deleteRecoveryCopy(line.dataFolder(NORTH).resolve("private.db"));

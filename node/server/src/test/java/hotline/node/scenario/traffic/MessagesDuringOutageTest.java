@@ -21,6 +21,7 @@ import hotline.api.view.MessageKind;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.casefile.BundleTest;
 import hotline.testkit.GateTest;
+import hotline.testkit.RealTime;
 import java.io.Closeable;
 import java.util.List;
 import java.util.function.Predicate;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the officer's work with urgent messages and their bundles while the record cannot be read.
  */
 @GateTest
+@RealTime
 class MessagesDuringOutageTest extends OutageScenario {
   @ParameterizedTest
   @EnumSource(names = {"LOCKED", "CLOSED"})
@@ -276,7 +278,7 @@ class MessagesDuringOutageTest extends OutageScenario {
   }
 
   /** Only the ledger lists a flood with a small marker, and it stores messages in order. */
-  private static void awaitStoredInLedger(TwoNodes line) {
+  private void awaitStoredInLedger(TwoNodes line) {
     IntStream.range(0, 6).forEach(_ -> send(line.south(), MessageKind.WARNING));
     awaitSound(line.north(), each -> each.flood() != null && each.flood().through() < 1_000);
   }

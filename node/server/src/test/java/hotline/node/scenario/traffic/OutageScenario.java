@@ -14,7 +14,7 @@ import hotline.api.view.Views;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.wiring.Node;
 import hotline.testkit.Await;
-import hotline.testkit.RealTime;
+import hotline.testkit.TestClock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,9 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Two nodes, and the means to take the record of one of them away. */
-@RealTime
 abstract class OutageScenario extends SharingScenario {
   /** The states in which a record cannot be read. */
   enum Outage {
@@ -40,18 +40,26 @@ abstract class OutageScenario extends SharingScenario {
     CLOSED
   }
 
-  /** Starts both nodes with their ports, without which the list's rules have no threads. */
-  static TwoNodes start(TwoNodes line) throws IOException {
-    line.servesHttp = true;
+  private @Nullable TwoNodes usedLine;
+
+  /** Makes a line the one whose simulated time passes during {@link #await}. */
+  TwoNodes use(TwoNodes line) {
+    usedLine = line;
+    return line;
+  }
+
+  /** Starts both nodes. In real time they get ports, without which the rules have no threads. */
+  TwoNodes start(TwoNodes line) throws IOException {
+    use(line).servesHttp = TestClock.isRealTime();
     line.start().agreeOnTerms().awaitAllEntriesConfirmedAtSouth();
     return line;
   }
 
   TwoNodes startWithoutFeeds() throws IOException {
-    return start(TwoNodes.inRealTime(folder));
+    return start(TwoNodes.forRunningTest(folder));
   }
 
-  /** Begins an outage. Closing the result ends it. */
+  /** Begins an outage. Closing the result ends it. All but {@code CLOSED} need real time. */
   static Closeable begin(Outage outage, TwoNodes line, String party) throws Exception {
     Node node = Objects.requireNonNull(line.nodes.get(party));
     if (outage == Outage.CLOSED) {
@@ -64,6 +72,7 @@ abstract class OutageScenario extends SharingScenario {
         reopen(line, party);
       };
     }
+    TestClock.requireRealTime("A locked record");
     Closeable held = LastKnownFlightsTest.hold(LastKnownFlightsTest.lockOf(node).writeLock());
     if (outage == Outage.LOCKED) {
       return held;
@@ -119,9 +128,14 @@ abstract class OutageScenario extends SharingScenario {
     return each -> messageId.equals(each.statementId());
   }
 
-  /** Waits without the usual diagnostics, because those would query a node that may be locked. */
-  static void await(LineApi api, String description, BooleanSupplier condition) {
+  /** Waits for a condition. In real time it omits the diagnostics, since a node may be locked. */
+  void await(LineApi api, String description, BooleanSupplier condition) {
+    if (!TestClock.isRealTime()) {
+      Objects.requireNonNull(usedLine).waitUntil(condition, description);
+      return;
+    }
     Await.atMost(Duration.ofSeconds(40))
+        .pollingEvery(Duration.ofMillis(25))
         .until(
             condition::getAsBoolean,
             () ->
@@ -129,7 +143,7 @@ abstract class OutageScenario extends SharingScenario {
                     + list(api).stream().map(each -> each.key() + " " + each.state()).toList());
   }
 
-  static TodoItem awaitSound(LineApi api, Predicate<TodoItem> isMeant) {
+  TodoItem awaitSound(LineApi api, Predicate<TodoItem> isMeant) {
     List<TodoItem> found = new ArrayList<>();
     await(
         api,
@@ -138,12 +152,12 @@ abstract class OutageScenario extends SharingScenario {
     return found.getFirst();
   }
 
-  static void awaitNone(LineApi api, Predicate<TodoItem> isMeant) {
+  void awaitNone(LineApi api, Predicate<TodoItem> isMeant) {
     await(api, "no such item is listed", () -> list(api).stream().noneMatch(isMeant));
   }
 
   /** Waits until an item sounds, acknowledges it, and waits until it is silent. */
-  static void acknowledge(LineApi api, Predicate<TodoItem> isMeant) {
+  void acknowledge(LineApi api, Predicate<TodoItem> isMeant) {
     String key = awaitSound(api, isMeant).key();
     assertSucceeded(api.submit(new TodoRequest.AcknowledgeItems(List.of(key), "duty", "")));
     awaitNone(api, isMeant.and(TodoItem::sounds));

@@ -19,7 +19,6 @@ import hotline.line.terms.Terms;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.traffic.ScriptedFlights.Aircraft;
-import hotline.testkit.RealTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,8 +47,7 @@ abstract class SharingScenario {
   }
 
   TwoNodes newLine(Aircraft... seenByNorth) throws IOException {
-    boolean isRealTime = getClass().isAnnotationPresent(RealTime.class);
-    return withFeeds(isRealTime ? TwoNodes.inRealTime(folder) : new TwoNodes(folder), seenByNorth);
+    return withFeeds(TwoNodes.forRunningTest(folder), seenByNorth);
   }
 
   TwoNodes withFeeds(TwoNodes line, Aircraft... seenByNorth) throws IOException {

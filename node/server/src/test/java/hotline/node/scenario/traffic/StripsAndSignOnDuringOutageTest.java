@@ -13,6 +13,7 @@ import hotline.node.keys.SecretFiles;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.MockIdentityProvider;
+import hotline.testkit.RealTime;
 import java.io.Closeable;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that the strips and a change of single sign-on do not need the record. */
 @GateTest
+@RealTime
 class StripsAndSignOnDuringOutageTest extends OutageScenario {
   private static boolean isAirborne(StripViews.AircraftStrip strip) {
     return strip.state() == StripViews.StripState.AIRBORNE && !strip.released();

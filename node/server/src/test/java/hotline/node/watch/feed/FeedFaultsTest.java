@@ -14,7 +14,6 @@ import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.net.Socket;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * Tests how a surveillance feed handles a receiver that sends nothing, a jump of the system clock,
  * and a reload of the configuration. The tests use a real socket and a simulated clock.
  */
-@RealTime
 class FeedFaultsTest {
   private static final String SBS_REPORT_LINE = "MSG,3,,,4B1805,,,,,,,37975,,,46.9,7.1,,,0,0,0,0\n";
 

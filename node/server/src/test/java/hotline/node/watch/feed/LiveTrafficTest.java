@@ -3,14 +3,17 @@ package hotline.node.watch.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.api.view.traffic.FeedKind;
+import hotline.connectors.spi.TrackRelay;
+import hotline.node.base.StepThreads;
 import hotline.node.base.Threads;
 import hotline.node.base.Warnings;
 import hotline.node.config.ConformanceConfig;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.TrafficConfig;
+import hotline.node.scenario.SimulatedFeeds;
+import hotline.node.scenario.TwoNodes;
 import hotline.node.scenario.Waiting;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.traffic.track.Track;
 import hotline.traffic.watch.Situation;
 import java.io.IOException;
@@ -27,31 +30,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Tests the processing of live traffic from the reports of a feed through to a separation alert,
- * using real threads.
+ * Tests the processing of live traffic from the reports of a feed through to a separation alert.
  */
 @GateTest
-@RealTime
 class LiveTrafficTest {
   @TempDir private Path folder;
 
-  private static LiveTraffic startTraffic(
-      Warnings warnings, Runnable onChange, FeedConfig... feeds) {
-    TrafficConfig config =
-        new TrafficConfig(
-            List.of(feeds),
-            TrafficConfig.DEFAULT_MINIMA,
-            TrafficConfig.DEFAULT_JITTER_FT,
-            TrafficConfig.DEFAULT_LOOK_AHEAD_S,
-            ConformanceConfig.DEFAULT);
+  private static TrafficConfig configOf(FeedConfig feed) {
+    return new TrafficConfig(
+        List.of(feed),
+        TrafficConfig.DEFAULT_MINIMA,
+        TrafficConfig.DEFAULT_JITTER_FT,
+        TrafficConfig.DEFAULT_LOOK_AHEAD_S,
+        ConformanceConfig.DEFAULT);
+  }
+
+  /** Starts a feed on real threads, for a test that only awaits what its reader reports. */
+  private static LiveTraffic startTraffic(Warnings warnings, FeedConfig feed) {
     LiveTraffic traffic =
         new LiveTraffic(
             FeedFixture.newFeeds(InstantSource.system(), Threads.system()),
             InstantSource.system(),
             Threads.system(),
             warnings,
-            onChange);
-    traffic.configure(config);
+            () -> {});
+    traffic.configure(configOf(feed));
     return traffic;
   }
 
@@ -61,6 +64,10 @@ class LiveTrafficTest {
         traffic.feeds().feedStatusViews() + " " + traffic.picture(),
         Duration.ofSeconds(60),
         Map.of());
+  }
+
+  private static void advanceUntil(StepThreads threads, BooleanSupplier condition) {
+    assertThat(threads.advanceUntil(condition, Duration.ofSeconds(60))).isTrue();
   }
 
   /** A page that asked during the restoration would raise each stored loss a second time. */
@@ -113,11 +120,18 @@ class LiveTrafficTest {
     }
     Path file = Files.writeString(folder.resolve("near.csv"), rows);
     AtomicInteger changes = new AtomicInteger();
-    Warnings warnings = new Warnings(InstantSource.system(), () -> {});
-    FeedConfig feed = new FeedConfig("near", FeedKind.CSV, file.toString(), null, 20, true);
-    try (LiveTraffic traffic = startTraffic(warnings, changes::incrementAndGet, feed)) {
-      waitUntil(
-          traffic,
+    StepThreads threads = new StepThreads(TwoNodes.START);
+    TrafficConfig config =
+        configOf(new FeedConfig("near", FeedKind.CSV, file.toString(), null, 20, true));
+    Feeds feeds =
+        new Feeds(
+            threads, threads, new SimulatedFeeds(threads, () -> config), _ -> new TrackRelay());
+    try (LiveTraffic traffic =
+        new LiveTraffic(
+            feeds, threads, threads, new Warnings(threads, () -> {}), changes::incrementAndGet)) {
+      traffic.configure(config);
+      advanceUntil(
+          threads,
           () ->
               traffic.picture().situations().stream()
                   .anyMatch(each -> each.state() == Situation.State.CURRENT));
@@ -129,8 +143,8 @@ class LiveTrafficTest {
       assertThat(traffic.picture().tracks()).hasSize(2);
       assertThat(traffic.picture().totals().isComplete()).isTrue();
       traffic.feeds().setFeedRunning("near", false);
-      waitUntil(
-          traffic,
+      advanceUntil(
+          threads,
           () ->
               traffic.picture().tracks().stream().allMatch(each -> each.state() == Track.State.LOST)
                   && traffic.picture().situations().getFirst().state() == Situation.State.PAST);
@@ -143,7 +157,7 @@ class LiveTrafficTest {
     Warnings warnings = new Warnings(InstantSource.system(), () -> {});
     FeedConfig feed =
         new FeedConfig("gone", FeedKind.CSV, folder.resolve("none.csv").toString(), null, 1, true);
-    try (LiveTraffic traffic = startTraffic(warnings, () -> {}, feed)) {
+    try (LiveTraffic traffic = startTraffic(warnings, feed)) {
       waitUntil(traffic, () -> !warnings.activeWarnings().isEmpty());
       assertThat(warnings.activeWarnings().getFirst().code()).isEqualTo("feed-gone");
       traffic.feeds().setFeedRunning("gone", false);
@@ -167,7 +181,7 @@ class LiveTrafficTest {
     Path file = Files.writeString(folder.resolve("by-aircraft.csv"), rows);
     Warnings warnings = new Warnings(InstantSource.system(), () -> {});
     FeedConfig feed = new FeedConfig("saved", FeedKind.CSV, file.toString(), null, 1, true);
-    try (LiveTraffic traffic = startTraffic(warnings, () -> {}, feed)) {
+    try (LiveTraffic traffic = startTraffic(warnings, feed)) {
       waitUntil(traffic, () -> !warnings.activeWarnings().isEmpty());
       assertThat(warnings.activeWarnings().getFirst().sentence()).contains("Sort it by time");
     }

@@ -6,7 +6,6 @@ import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.testkit.Chance;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.traffic.report.TargetReport;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.Test;
  * Tests surveillance feeds that read from TCP, using fake receivers on the loopback interface that
  * send fragmented, invalid or excessive data.
  */
-@RealTime
 class StreamFeedsTest {
   private static String sbsLine(int icaoAddress) {
     return String.format(

@@ -9,7 +9,6 @@ import hotline.api.view.traffic.FeedState;
 import hotline.node.config.FeedConfig;
 import hotline.node.config.NodeConfigFile;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import hotline.traffic.pcap.Capture;
 import hotline.traffic.report.TargetReport;
 import java.io.IOException;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  * recording.
  */
 @GateTest
-@RealTime
 class UdpHttpAndRecordingFeedsTest {
   @TempDir private Path folder;
 

@@ -9,7 +9,6 @@ import hotline.api.view.traffic.FeedKind;
 import hotline.api.view.traffic.FeedState;
 import hotline.node.config.FeedConfig;
 import hotline.testkit.GateTest;
-import hotline.testkit.RealTime;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.Test;
  * Tests surveillance feeds with endless streams, compression bombs and floods of reports. A feed
  * must use bounded memory, count the invalid input, and still read valid input.
  */
-@RealTime
 class UntrustedFeedInputTest {
   private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   private static final byte[] MEBIBYTE_OF_ZEROS = new byte[1 << 20];

@@ -1,6 +1,5 @@
-package hotline.node.scenario;
+package hotline.node.order;
 
-import hotline.node.order.Sequencer;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A sequencer whose submissions return only once they are complete. No simulated time can therefore
  * pass while the threads of the underlying sequencer work.
  */
-record BlockingSequencer(Sequencer delegate) implements Sequencer {
+public record BlockingSequencer(Sequencer delegate) implements Sequencer {
   @Override
   public CompletableFuture<byte[]> submit(byte[] entry, @Nullable Object applyHint) {
     CompletableFuture<byte[]> answer = delegate.submit(entry, applyHint);
