@@ -24,9 +24,6 @@
       @if(page.line().parties().stream().noneMatch(each -> each.party().equals(notice.party())))
         <p>${page.text("notice.party-left")}</p>
       @endif
-      @if(notice.own() && page.view().notices().hasLostLegs(notice.entity(), notice.version()))
-        <p>${AlarmShapes.renderLabelledShape("p3", page.text("sortie.legs-lost"))}</p>
-      @endif
       <dl class="kv">
         @if(notice.seen() != null)
           <dt>${AlarmShapes.renderLabelledShape("p2", page.text("notice.seen"))}</dt>

@@ -235,11 +235,6 @@ public class FakeLine extends FakeDisputeFeatures {
   }
 
   @Override
-  public boolean hasLostLegs(String entity, int version) {
-    return false;
-  }
-
-  @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return Optional.empty();
   }

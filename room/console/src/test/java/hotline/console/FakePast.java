@@ -71,11 +71,6 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
   }
 
   @Override
-  public boolean hasLostLegs(String entity, int version) {
-    return false;
-  }
-
-  @Override
   public Optional<EnteredFlight> enteredFlight(String entity, int version) {
     return line.enteredFlight(entity, version);
   }

@@ -39,10 +39,7 @@ record PagedAlarm(
     List<String> details,
     @JsonIgnore @Nullable Sentence headline) {
 
-  /**
-   * Ends the path of a keep-out, which is paged as a STOP but grouped apart. The previous release
-   * could not read a state file that marked it with a new member.
-   */
+  /** Ends the path of a keep-out, which is paged as a STOP but grouped apart. */
   static final String KEEP_OUT_FRAGMENT = "#keep-out";
 
   /** Rejects null components, which can come from a damaged state file. */

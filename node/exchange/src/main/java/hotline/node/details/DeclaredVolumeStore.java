@@ -81,7 +81,7 @@ public final class DeclaredVolumeStore {
 
   /**
    * Works like {@link #find}, but does not read the record. The result is empty for missing
-   * volumes, and may be damaged if an older release has stored it.
+   * volumes, and may be damaged if it has no checksum.
    */
   public DeclaredVolumes findUnverified(NoticeRef notice) throws IOException {
     return load(notice).volumes();

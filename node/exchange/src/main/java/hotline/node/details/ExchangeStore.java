@@ -74,19 +74,21 @@ public final class ExchangeStore {
   private volatile long disclosureCount;
 
   /** Creates the store on a database that has the tables of {@link #SCHEMA_SQL}. */
-  public ExchangeStore(NodeDatabase database, DeclaredVolumeStore.Commitments commitments) {
+  public ExchangeStore(NodeDatabase database, DeclaredVolumeStore.Commitments commitments)
+      throws IOException {
     this.database = database;
     declared = new DeclaredVolumeStore(database, commitments);
     disclosedTable = new VolumeTable(database, "opened");
     answeredExtents = new AnsweredExtents(database);
     givenVolumes = new GivenVolumeIndex(database, exchangeLog());
+    givenVolumes.complete();
   }
 
   public DeclaredVolumeStore declared() {
     return declared;
   }
 
-  /** Stores the checksums of volumes that have been read since an older release stored them. */
+  /** Stores the checksums of volumes that were read without one. */
   public void writeAdoptedChecksums() throws IOException {
     declared.writeAdoptedChecksums();
     disclosedTable.writeAdoptedChecksums();

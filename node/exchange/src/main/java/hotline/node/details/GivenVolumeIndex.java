@@ -12,9 +12,7 @@ import hotline.node.store.NodeDatabase;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * An index of the disclosure log that says which party has been given which volumes of this party's
@@ -22,9 +20,8 @@ import java.util.Map;
  * it, or push an earlier disclosure out of sight.
  *
  * <p>Answers are indexed strictly in the order of the log, because the highest {@code
- * last_exchange} marks how far the index has come. Releases up to 0.7.0 write only the log, so the
- * index may be behind when the database is opened. Until {@link #indexNextBatch} has caught up, new
- * answers are left to it. After that, an answer is indexed in the transaction that logs it.
+ * last_exchange} marks how far the index has come. An answer is indexed in the transaction that
+ * logs it.
  *
  * <p>This class is thread-safe.
  */
@@ -38,69 +35,56 @@ public final class GivenVolumeIndex {
       "CREATE INDEX IF NOT EXISTS given_by_time ON given (last_us)";
 
   /** The number of logged answers that are indexed in one transaction. */
-  private static final int BATCH_SIZE = 32;
+  private static final int BATCH_SIZE = 1_000;
 
   private record LoggedAnswer(long id, Instant at, String peer) {}
 
   private final NodeDatabase database;
   private final ExchangeLog log;
 
-  /** The ID of the last exchange that has been examined, or -1 at first. Guarded by this. */
-  private long position = -1;
-
-  private volatile boolean isComplete;
-
   GivenVolumeIndex(NodeDatabase database, ExchangeLog log) {
     this.database = database;
     this.log = log;
   }
 
-  /** Returns whether the index is known to cover the whole log. */
-  public boolean isComplete() {
-    return isComplete;
+  /**
+   * Indexes the answers that the index lacks, before any new one is logged. A recovery empties a
+   * damaged index, and releases up to 0.7.0 had none.
+   */
+  void complete() throws IOException {
+    long lastId =
+        database.read("SELECT max(last_exchange) FROM given", row -> row.getLong(1)).getFirst();
+    List<LoggedAnswer> batch = findAnswersAfter(lastId);
+    while (!batch.isEmpty()) {
+      addAll(batch);
+      batch = findAnswersAfter(batch.getLast().id());
+    }
   }
 
-  /** Indexes the next few answers of the log, and returns whether the index is complete. */
-  public synchronized boolean indexNextBatch() throws IOException {
-    if (isComplete) {
-      return true;
-    }
-    if (position < 0) {
-      position =
-          database.read("SELECT max(last_exchange) FROM given", row -> row.getLong(1)).getFirst();
-    }
-    List<LoggedAnswer> batch = findAnswersAfter(position, BATCH_SIZE);
-    Map<LoggedAnswer, SignedExchange> exchanges = new LinkedHashMap<>();
-    for (LoggedAnswer each : batch) {
-      log.read(each.id()).ifPresent(exchange -> exchanges.put(each, exchange));
-    }
+  private void addAll(List<LoggedAnswer> answers) throws IOException {
     database.inTransaction(() -> {
-      for (Map.Entry<LoggedAnswer, SignedExchange> each : exchanges.entrySet()) {
-        add(each.getKey(), each.getValue().request(), each.getValue().answer());
+      for (LoggedAnswer each : answers) {
+        SignedExchange exchange = log.read(each.id()).orElse(null);
+        if (exchange != null) {
+          add(each, exchange.request(), exchange.answer());
+        }
       }
     });
-    position = batch.isEmpty() ? position : batch.getLast().id();
-    // The transaction keeps an answer from being logged between the query and the assignment.
-    database.inTransaction(() -> isComplete = findAnswersAfter(position, 1).isEmpty());
-    return isComplete;
   }
 
-  private List<LoggedAnswer> findAnswersAfter(long id, int limit) throws IOException {
+  private List<LoggedAnswer> findAnswersAfter(long id) throws IOException {
     return database.read(
         "SELECT id, at_us, peer FROM disclosure WHERE id > ? AND direction = ?"
             + " AND opened > 0 ORDER BY id LIMIT ?",
         row -> new LoggedAnswer(row.getLong(1), Micros.toInstant(row.getLong(2)), row.getString(3)),
         id,
         ExchangeStore.DisclosureLogEntry.GIVEN,
-        limit);
+        BATCH_SIZE);
   }
 
-  /** Indexes the answer that the caller's transaction has just logged, if it is the next one. */
+  /** Indexes the answer that the caller's transaction has just logged. */
   void addLatest(Instant at, String peer, DetailRequest request, DetailAnswer answer)
       throws IOException {
-    if (!isComplete) {
-      return;
-    }
     long id = database.read("SELECT max(id) FROM disclosure", row -> row.getLong(1)).getFirst();
     add(new LoggedAnswer(id, at, peer), request, answer);
   }

@@ -19,9 +19,6 @@ import java.util.zip.CRC32C;
  * A table that holds numbered volumes for each version of a notice. SQLite does not notice a wrong
  * bit in a value, so a second table holds a checksum of each version's volumes.
  *
- * <p>Releases up to 0.8.0 write volumes without a checksum. A trigger deletes a version's checksum
- * whenever a volume is inserted, under any release, so a checksum is never out of date.
- *
  * <p>The owner's lock must keep the calls for one version from overlapping. {@link
  * #writeAdoptedChecksums} can be called at any time.
  */
@@ -31,7 +28,10 @@ public final class VolumeTable {
   /** What the checksum says about the stored volumes of a version. */
   public enum Integrity {
     INTACT,
-    /** There is no checksum, because an older release has stored the volumes, or there are none. */
+    /**
+     * There is no checksum. A recovery has lost it, a release up to 0.8.0 has stored the volumes,
+     * or there are none.
+     */
     UNCHECKED,
     DAMAGED
   }
@@ -65,9 +65,6 @@ public final class VolumeTable {
             .formatted(name, furtherColumns),
         ("CREATE TABLE IF NOT EXISTS %s_checksum (entity BLOB NOT NULL, version INTEGER NOT NULL,"
                 + " crc INTEGER NOT NULL, PRIMARY KEY (entity, version)) STRICT, WITHOUT ROWID")
-            .formatted(name),
-        ("CREATE TRIGGER IF NOT EXISTS %1$s_inserted AFTER INSERT ON %1$s BEGIN DELETE FROM"
-                + " %1$s_checksum WHERE entity = new.entity AND version = new.version; END")
             .formatted(name));
   }
 

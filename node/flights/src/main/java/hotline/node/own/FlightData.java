@@ -143,17 +143,11 @@ public enum FlightData {
       Lifetime.whileInUse((store, isInUse) -> store.appliedPlans().retain(isInUse)),
       Transfer.leftBehind((store, flight) -> store.appliedPlans().concerns(flight.entity()))),
 
-  /** The spreadsheet row from which an exact flight was declared. */
+  /** The spreadsheet row from which the flight was declared, which contains its route. */
   IMPORTED_ROW(
       List.of(ImportedRowStore.CREATE_TABLE_SQL),
-      Lifetime.PERMANENT,
-      Transfer.leftBehind((store, flight) -> store.importedRows().hasRow(flight.entity(), false))),
-
-  /** The spreadsheet row from which a broad flight was declared, which contains its route. */
-  PRIVATE_ROW(
-      List.of(ImportedRowStore.CREATE_PRIVATE_TABLE_SQL),
       Lifetime.AS_ROUTE,
-      Transfer.leftBehind((store, flight) -> store.importedRows().hasRow(flight.entity(), true))),
+      Transfer.leftBehind((store, flight) -> store.importedRows().hasRow(flight.entity()))),
 
   /** The flight of which this one is a copy. It concerns only the transfer that has created it. */
   ORIGIN(CopiedFlightStore.SCHEMA_SQL, Lifetime.PERMANENT, Transfer.leftBehind((_, _) -> false));
@@ -257,14 +251,17 @@ public enum FlightData {
   }
 
   static Optional<FlightData> ofCode(String code) {
-    return Arrays.stream(values()).filter(each -> each.code().equals(code)).findFirst();
+    // Releases up to 0.11.0 stored another code for the row of a broad flight.
+    return code.equals("private-row")
+        ? Optional.of(IMPORTED_ROW)
+        : Arrays.stream(values()).filter(each -> each.code().equals(code)).findFirst();
   }
 
   /** Names a kind to an officer. A kind of a later release is named by its code. */
   public static Sentence describe(String code) {
-    return ofCode(code).isPresent()
-        ? Sentence.of("private-data." + code)
-        : Sentence.of("private-data.unknown", code);
+    return ofCode(code)
+        .map(kind -> Sentence.of("private-data." + kind.code()))
+        .orElseGet(() -> Sentence.of("private-data.unknown", code));
   }
 
   /** Names several kinds to an officer. */
@@ -277,8 +274,11 @@ public enum FlightData {
   }
 
   Stream<String> tables() {
-    return schemaSql.stream()
-        .flatMap(sql -> TABLE_NAME.matcher(sql).results().map(match -> match.group(1)));
+    return schemaSql.stream().flatMap(FlightData::tablesIn);
+  }
+
+  static Stream<String> tablesIn(String sql) {
+    return TABLE_NAME.matcher(sql).results().map(match -> match.group(1));
   }
 
   Lifetime lifetime() {

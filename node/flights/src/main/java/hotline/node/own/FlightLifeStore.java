@@ -59,7 +59,7 @@ public final class FlightLifeStore {
   private record ExportedReport(Press press, boolean owesAmendment) {}
 
   /** The time of a take-off as releases up to 0.10.0 have stored and exported it. */
-  private record ReleasedTime(long atUs, long lat, long lng, boolean retracted) {}
+  record ReleasedTime(long atUs, long lat, long lng, boolean retracted) {}
 
   private final NodeDatabase database;
   private final Map<EntityId, FlightLife> livesByFlight = new ConcurrentHashMap<>();
@@ -73,7 +73,6 @@ public final class FlightLifeStore {
             it -> Map.entry(new EntityId(it.getBytes(1)), it.getString(2)))) {
       livesByFlight.put(row.getKey(), parse(row.getValue()));
     }
-    database.inTransaction(this::migrate);
   }
 
   /** A damaged life may have held a take-off, so it leaves the flight in doubt. */
@@ -86,49 +85,14 @@ public final class FlightLifeStore {
     }
   }
 
-  /** Moves the rows of the two tables of releases up to 0.10.0 into this one. */
-  private void migrate() throws IOException {
-    if (hasTable("take_off")) {
-      for (var row :
-          database.read(
-              "SELECT entity, version, at_us, waits FROM take_off",
-              it ->
-                  Map.entry(
-                      new EntityId(it.getBytes(1)),
-                      toPress(it.getLong(2), it.getLong(3), it.getBoolean(4))))) {
-        update(row.getKey(), life -> life.after(row.getValue()));
-      }
-      int _ = database.executeUpdate("DROP TABLE take_off");
-    }
-    if (hasTable("take_off_time")) {
-      for (var row :
-          database.read(
-              "SELECT entity, at_us, lat, lng, retracted FROM take_off_time",
-              it ->
-                  Map.entry(
-                      new EntityId(it.getBytes(1)),
-                      new ReleasedTime(
-                          it.getLong(2), it.getLong(3), it.getLong(4), it.getBoolean(5))))) {
-        adopt(row.getKey(), row.getValue());
-      }
-      int _ = database.executeUpdate("DROP TABLE take_off_time");
-    }
-  }
-
-  private boolean hasTable(String name) throws IOException {
-    return database
-        .readFirst("SELECT 1 FROM sqlite_schema WHERE name = ?", _ -> true, name)
-        .isPresent();
-  }
-
-  private static Press toPress(long version, long takeOffUs, boolean waits) {
+  static Press toPress(long version, long takeOffUs, boolean waits) {
     return waits
         ? new WaitAccepted(0, version, takeOffUs)
         : new ReleaseAccepted(0, version, takeOffUs);
   }
 
   /** A time that is retracted beside an accepted option was retracted by that option. */
-  private void adopt(EntityId flight, ReleasedTime time) throws IOException {
+  void adopt(EntityId flight, ReleasedTime time) throws IOException {
     update(
         flight,
         life ->

@@ -13,15 +13,10 @@ import java.util.List;
  * again. This class is thread-safe.
  */
 public final class ImportedRowStore {
-  private static final String COLUMNS_SQL =
-      " (entity BLOB NOT NULL, version INTEGER NOT NULL, end_s INTEGER NOT NULL,"
-          + " request TEXT NOT NULL, content TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT";
-
-  static final String CREATE_TABLE_SQL = "CREATE TABLE IF NOT EXISTS imported_row" + COLUMNS_SQL;
-
-  /** The rows of broad flights, which releases up to 0.7.0 must not see. */
-  static final String CREATE_PRIVATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS private_row" + COLUMNS_SQL;
+  static final String CREATE_TABLE_SQL =
+      "CREATE TABLE IF NOT EXISTS spreadsheet_row (entity BLOB NOT NULL, version INTEGER NOT NULL,"
+          + " broad INTEGER NOT NULL, end_s INTEGER NOT NULL, request TEXT NOT NULL,"
+          + " content TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT";
 
   /**
    * A saved row.
@@ -36,14 +31,18 @@ public final class ImportedRowStore {
     this.database = database;
   }
 
-  /** Saves a row durably, with the end of its flight in seconds since 1970. */
+  /**
+   * Saves a row durably, with the end of its flight in seconds since 1970. The row of a broad
+   * flight expires like a route, even if the flight is never declared.
+   */
   public void save(NoticeRef notice, long endS, String requestJson, String rowJson, boolean isBroad)
       throws IOException {
     int _ =
         database.executeUpdate(
-            "INSERT OR REPLACE INTO " + tableOf(isBroad) + " VALUES (?, ?, ?, ?, ?)",
+            "INSERT OR REPLACE INTO spreadsheet_row VALUES (?, ?, ?, ?, ?, ?)",
             notice.entity().bytes(),
             notice.version(),
+            isBroad ? 1 : 0,
             endS,
             requestJson,
             rowJson);
@@ -55,11 +54,10 @@ public final class ImportedRowStore {
         "SELECT r.entity, r.version, r.content, (SELECT min(version) FROM own_notice later"
             + " WHERE later.entity = r.entity AND later.version > r.version"
             + " AND json_type(later.typed, '$.volumes') IS NOT NULL)"
-            + " FROM (SELECT rowid AS number, * FROM imported_row"
-            + " UNION ALL SELECT rowid, * FROM private_row) r JOIN "
+            + " FROM spreadsheet_row r JOIN "
             + OwnAirspaceStore.REQUESTS_SQL
             + " n USING (entity, version)"
-            + " WHERE r.end_s > ? AND n.typed = r.request ORDER BY r.version, r.number",
+            + " WHERE r.end_s > ? AND n.typed = r.request ORDER BY r.version, r.rowid",
         row ->
             new SavedRow(
                 new NoticeRef(new EntityId(row.getBytes(1)), row.getLong(2)),
@@ -68,16 +66,12 @@ public final class ImportedRowStore {
         epochS);
   }
 
-  boolean hasRow(EntityId flight, boolean isBroad) throws IOException {
+  boolean hasRow(EntityId flight) throws IOException {
     return database
         .readFirst(
-            "SELECT 1 FROM " + tableOf(isBroad) + " WHERE entity = ? LIMIT 1",
+            "SELECT 1 FROM spreadsheet_row WHERE entity = ? LIMIT 1",
             _ -> true,
             (Object) flight.bytes())
         .isPresent();
-  }
-
-  private static String tableOf(boolean isBroad) {
-    return isBroad ? "private_row" : "imported_row";
   }
 }

@@ -52,15 +52,13 @@ final class OwnAirspaceStore {
 
   /**
    * A subquery that returns the original request of each version. The number of a refused version
-   * is used again, perhaps by an older release. A stored route is therefore used only if {@code
-   * own_notice} still holds the request for its blocks.
+   * is used again, and a recovery can take the two tables from different times. A stored route is
+   * therefore used only if {@code own_notice} still holds the request for its blocks.
    */
   static final String REQUESTS_SQL =
-      "(SELECT n.entity, n.version, coalesce(s.typed, p.typed, n.typed) AS typed, p.volumes"
+      "(SELECT n.entity, n.version, coalesce(p.typed, n.typed) AS typed, p.volumes"
           + " FROM own_notice n LEFT JOIN private_route p"
-          + " ON p.entity = n.entity AND p.version = n.version AND p.declared = n.typed"
-          + " LEFT JOIN sortie s ON s.entity = n.entity AND s.version = n.version"
-          + " AND instr(coalesce(p.typed, n.typed), s.digest) > 0)";
+          + " ON p.entity = n.entity AND p.version = n.version AND p.declared = n.typed)";
 
   private static final String OF_VERSION = " WHERE entity = ? AND version = ?";
   private static final int CACHED_NOTICES_MAX = 10_000;
@@ -79,11 +77,9 @@ final class OwnAirspaceStore {
     routes = new VolumeTable(database, ROUTE_TABLE_NAME);
   }
 
-  void save(NoticeRef notice, @Nullable String label, String entered, FlightAirspace airspace)
+  void save(NoticeRef notice, @Nullable String label, String request, FlightAirspace airspace)
       throws IOException {
     FlightAirspace planned = airspace.planned();
-    SortieStore.Prepared legs = SortieStore.prepare(entered, planned.flown());
-    String request = legs.request();
     byte[] entity = notice.entity().bytes();
     String declared = airspace.isBroad() ? withoutRoute(request, airspace) : request;
     List<ExactVolume> route = planned.privateRoute().map(FlownRoute::volumes).orElse(List.of());
@@ -103,7 +99,7 @@ final class OwnAirspaceStore {
               database.executeUpdate(
                   "DELETE FROM private_route" + OF_VERSION, entity, notice.version());
           writeLocalShift(notice, airspace.localShiftUs());
-          sorties.save(notice, legs);
+          sorties.save(notice, planned.flown().sortie());
           routes.replace(notice, route);
           if (airspace.isBroad()) {
             int _ =
@@ -127,7 +123,6 @@ final class OwnAirspaceStore {
     JsonMapper json = JsonMapper.shared();
     var members = (ObjectNode) json.readTree(request);
     members.put("broad", true);
-    members.remove("legs");
     if (members.has("volumes")) {
       members.remove("privateVolumes");
       members.putNull("route");
@@ -141,17 +136,12 @@ final class OwnAirspaceStore {
   FlightAirspace find(NoticeRef notice, List<ExactVolume> declared) throws IOException {
     FlightAirspace airspace = cache.get(notice);
     if (airspace == null) {
-      // An older release may have replaced the blocks with exact volumes.
+      // A release up to 0.7.0 may have replaced the blocks with exact volumes.
       airspace =
           wasLastDeclaredBroadly(notice) && GridBlocks.areBlocks(declared)
               ? FlightAirspace.ofBlocks(declared, readRoute(notice, declared))
               : FlightAirspace.exact(declared);
-      airspace =
-          sorties
-              .find(notice)
-              .flatMap(SortieStore.Stored::decode)
-              .flatMap(airspace::withLegs)
-              .orElse(airspace);
+      airspace = sorties.find(notice).flatMap(airspace::withLegs).orElse(airspace);
       if (airspace.isBroad()) {
         airspace = airspace.shiftedLocally(localShiftUs(notice));
       }
@@ -243,10 +233,6 @@ final class OwnAirspaceStore {
     } catch (BadInput _) {
       return false;
     }
-  }
-
-  boolean hasEarlierLegs(NoticeRef notice) throws IOException {
-    return sorties.find(notice).isPresent();
   }
 
   /** Deletes every copy of the routes of some flights, and keeps their blocks. */

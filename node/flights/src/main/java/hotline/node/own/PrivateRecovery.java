@@ -66,7 +66,12 @@ public final class PrivateRecovery {
       throws IOException {
     copy = new RecoveryCopy(file, PERMANENT_KEYS);
     isOnDisk = isOnDisk(file);
-    database = copy.openOrRecover(opener, schema, damaged -> corrections(damaged, clock.instant()));
+    database =
+        copy.openOrRecover(
+            opener,
+            schema,
+            PrivateMigration.RETIRED_TABLES_SQL,
+            damaged -> corrections(damaged, clock.instant()));
     if (StoredFiles.exists(restoreMarkOf(file))) {
       int _ = database.executeUpdate(noteLossSql(clock.instant(), true));
       Files.delete(restoreMarkOf(file));

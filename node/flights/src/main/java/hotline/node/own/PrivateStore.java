@@ -61,6 +61,7 @@ public final class PrivateStore implements Closeable {
   private PrivateStore(PrivateRecovery recovery, Commitments commitments) throws IOException {
     this.recovery = recovery;
     database = recovery.database();
+    PrivateMigration.run(database);
     exchanges = new ExchangeStore(database, commitments);
     ownAirspace = new OwnAirspaceStore(database, exchanges.declared());
     routeRetention = new RouteRetention(database, exchanges.declared(), this);
@@ -83,7 +84,7 @@ public final class PrivateStore implements Closeable {
             row -> row.getString(2));
   }
 
-  /** Opens the database, creating or recovering it if necessary. */
+  /** Opens the database, creating, recovering or migrating it if necessary. */
   public static PrivateStore open(
       Path file, NodeDatabase.Opener opener, Commitments commitments, InstantSource clock)
       throws IOException {
@@ -91,7 +92,13 @@ public final class PrivateStore implements Closeable {
         Stream.of(ExchangeStore.SCHEMA_SQL, FlightData.schemaSql(), OTHER_TABLES_SQL)
             .flatMap(List::stream)
             .toList();
-    return new PrivateStore(new PrivateRecovery(file, opener, schema, clock), commitments);
+    var recovery = new PrivateRecovery(file, opener, schema, clock);
+    try {
+      return new PrivateStore(recovery, commitments);
+    } catch (IOException | RuntimeException e) {
+      recovery.database().close();
+      throw e;
+    }
   }
 
   public PrivateRecovery recovery() {
@@ -238,15 +245,10 @@ public final class PrivateStore implements Closeable {
     ownAirspace.deleteRoutes(flights);
   }
 
-  /** Stores the checksums of volumes that have been read since an older release stored them. */
+  /** Stores the checksums of volumes that were read without one. */
   public void writeAdoptedChecksums() throws IOException {
     exchanges.writeAdoptedChecksums();
     ownAirspace.writeAdoptedChecksums();
-  }
-
-  /** Returns whether a flight was a sortie, and its volumes no longer follow from its legs. */
-  public synchronized boolean hasLostLegs(NoticeRef notice) throws IOException {
-    return ownAirspace(notice).flown().sortie() == null && ownAirspace.hasEarlierLegs(notice);
   }
 
   /** Passes the labels of the latest flights to an action, the oldest first, without any I/O. */

@@ -39,7 +39,7 @@ public final class RouteRetention {
   private static final String CANDIDATES_SQL =
       "SELECT DISTINCT entity, end_us FROM (SELECT entity FROM private_route"
           + " UNION ALL SELECT entity FROM private_volume_checksum"
-          + " UNION ALL SELECT entity FROM private_row) LEFT JOIN route_end USING (entity)"
+          + " UNION ALL SELECT entity FROM spreadsheet_row WHERE broad) LEFT JOIN route_end USING (entity)"
           + " WHERE end_us IS NULL OR end_us < ? LIMIT "
           + BATCH_SIZE;
 

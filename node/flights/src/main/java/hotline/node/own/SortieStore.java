@@ -1,7 +1,6 @@
 package hotline.node.own;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -11,8 +10,8 @@ import hotline.record.merkle.Merkle;
 import hotline.text.json.JsonMappers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -25,17 +24,13 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Stores the legs of each version of a sortie, with the request in which they were entered.
- *
- * <p>Releases up to 0.8.0 ignore this table, and would read a route without its stays. The request
- * that they find therefore has volumes and no route. It also carries the digest of the legs, which
- * ties them to that request, because an older release may use the number of a version again.
+ * Stores the legs of each version of a sortie, as JSON. SQLite does not notice a wrong bit in a
+ * value, so each row has the digest of its legs.
  */
 final class SortieStore {
   static final String CREATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS sortie (entity BLOB NOT NULL, version INTEGER NOT NULL,"
-          + " digest TEXT NOT NULL, typed TEXT NOT NULL, legs TEXT NOT NULL,"
-          + " PRIMARY KEY (entity, version)) STRICT";
+      "CREATE TABLE IF NOT EXISTS sortie_legs (entity BLOB NOT NULL, version INTEGER NOT NULL,"
+          + " digest TEXT NOT NULL, legs TEXT NOT NULL, PRIMARY KEY (entity, version)) STRICT";
 
   private static final JsonMapper JSON =
       JsonMappers.builder()
@@ -47,81 +42,40 @@ final class SortieStore {
                   .addDeserializer(ExactVolume.class, new VolumeReader()))
           .build();
 
-  private static final Pattern NEWER_ITEM = Pattern.compile("(?:\\[|, )(?:descent |fixed[,\\]])");
-
   private final NodeDatabase database;
 
   SortieStore(NodeDatabase database) {
     this.database = database;
   }
 
-  /** A route that is ready to be stored, with the request that older releases may read. */
-  record Prepared(String original, String request, @Nullable String legs) {}
-
-  static Prepared prepare(String request, FlownRoute route) {
-    if (route.sortie() == null) {
-      return new Prepared(request, request, null);
-    }
-    String legs = JSON.writeValueAsString(route.sortie());
-    var members = (ObjectNode) JSON.readTree(request);
-    members.put("legs", digestOf(legs));
-    if (members.has("volumes")) {
-      members.putNull("route");
-      members.remove("privateVolumes");
-      members.set(
-          "volumes",
-          JsonMappers.shared().valueToTree(VolumeRequests.toRequestVolumes(route.volumes())));
-    }
-    return new Prepared(request, JSON.writeValueAsString(members), legs);
-  }
-
-  /** Replaces the legs of a version, in the caller's transaction. */
-  void save(NoticeRef notice, Prepared route) throws IOException {
+  /** Replaces or deletes the legs of a version, in the caller's transaction. */
+  void save(NoticeRef notice, @Nullable Sortie sortie) throws IOException {
     byte[] entity = notice.entity().bytes();
     int _ =
         database.executeUpdate(
-            "DELETE FROM sortie WHERE entity = ? AND version = ?", entity, notice.version());
-    if (route.legs() != null) {
+            "DELETE FROM sortie_legs WHERE entity = ? AND version = ?", entity, notice.version());
+    if (sortie != null) {
+      String legs = JSON.writeValueAsString(sortie);
       int _ =
           database.executeUpdate(
-              "INSERT INTO sortie VALUES (?, ?, ?, ?, ?)",
+              "INSERT INTO sortie_legs VALUES (?, ?, ?, ?)",
               entity,
               notice.version(),
-              digestOf(route.legs()),
-              route.original(),
-              route.legs());
-    } else if (find(notice).isPresent() && JSON.readTree(route.request()).has("volumes")) {
-      // An empty row says that the officer has replaced the legs, which are therefore not lost.
-      int _ =
-          database.executeUpdate(
-              "INSERT INTO sortie VALUES (?, ?, ?, '', '')",
-              entity,
-              notice.version(),
-              digestOf(""));
+              digestOf(legs),
+              legs);
     }
   }
 
-  /** The legs of a version as JSON, with the digest that they had when they were stored. */
-  record Stored(String digest, String legs) {
-    /** Returns the legs, or empty if they are damaged. */
-    Optional<Sortie> decode() {
-      return digest.equals(digestOf(legs)) ? Optional.of(read(legs)) : Optional.empty();
-    }
-  }
-
-  /**
-   * Returns the latest legs up to a version, unless an officer has since entered the flight without
-   * any. They do not fit its volumes if an older release has changed the flight.
-   */
-  Optional<Stored> find(NoticeRef notice) throws IOException {
+  /** Returns the legs of a version, or empty if it has none or they are damaged. */
+  Optional<Sortie> find(NoticeRef notice) throws IOException {
     return database
         .readFirst(
-            "SELECT digest, legs FROM sortie WHERE entity = ? AND version <= ? ORDER BY version"
-                + " DESC LIMIT 1",
-            row -> new Stored(row.getString(1), row.getString(2)),
+            "SELECT digest, legs FROM sortie_legs WHERE entity = ? AND version = ?",
+            row -> Map.entry(row.getString(1), row.getString(2)),
             notice.entity().bytes(),
             notice.version())
-        .filter(stored -> !stored.legs().isEmpty());
+        .filter(stored -> stored.getKey().equals(digestOf(stored.getValue())))
+        .map(stored -> read(stored.getValue()));
   }
 
   private static Sortie read(String legs) {
@@ -131,13 +85,8 @@ final class SortieStore {
     return JSON.treeToValue(members, Sortie.class);
   }
 
-  /**
-   * Returns the digest of some legs. Release 0.9.0 would fail on a text with an item that it does
-   * not know, so such legs get another digest, and it takes them as lost.
-   */
-  private static String digestOf(String legs) {
-    boolean isNewer = NEWER_ITEM.matcher(legs).find() && legs.contains("\"rates\":");
-    return Merkle.leaf(((isNewer ? "2" : "") + legs).getBytes(StandardCharsets.UTF_8)).hex();
+  static String digestOf(String legs) {
+    return Merkle.leaf(legs.getBytes(StandardCharsets.UTF_8)).hex();
   }
 
   private static final class VolumeWriter extends ValueSerializer<ExactVolume> {

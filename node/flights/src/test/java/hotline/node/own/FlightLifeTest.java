@@ -91,17 +91,21 @@ class FlightLifeTest {
   @Test
   void tablesOfEarlierReleasesAreMigratedOnce(@TempDir Path folder) throws IOException {
     try (NodeDatabase database = open(folder)) {
+      for (String sql : PrivateMigration.RETIRED_TABLES_SQL) {
+        int _ = database.executeUpdate(sql);
+      }
       for (String sql :
           List.of(
-              "CREATE TABLE take_off (entity BLOB, version INTEGER, at_us INTEGER, waits INTEGER)",
-              "CREATE TABLE take_off_time (entity BLOB, at_us INTEGER, lat INTEGER, lng INTEGER, retracted INTEGER)",
               "INSERT INTO take_off VALUES (x'%s', 2, 70, 1), (x'%s', 3, 80, 0)"
                   .formatted(flight(1).hex(), flight(2).hex()),
               "INSERT INTO take_off_time VALUES (x'%s', 0, 0, 0, 1), (x'%s', 81, 47000000000, 8000000000, 0), (x'%s', 0, 0, 0, 1)"
                   .formatted(flight(1).hex(), flight(2).hex(), flight(3).hex()))) {
         int _ = database.executeUpdate(sql);
       }
-      new FlightLifeStore(database)
+    }
+    try (PrivateStore store = PrivateMigrationTest.open(folder)) {
+      store
+          .lives()
           .update(
               flight(3),
               life -> {
@@ -109,8 +113,8 @@ class FlightLifeTest {
                 return life.after(new FlightFact.DidNotTakeOff(5));
               });
     }
-    try (NodeDatabase database = open(folder)) {
-      var store = new FlightLifeStore(database);
+    try (PrivateStore reopened = PrivateMigrationTest.open(folder)) {
+      FlightLifeStore store = reopened.lives();
       assertThat(store.of(flight(1)).press()).isEqualTo(new FlightFact.WaitAccepted(0, 2, 70));
       assertThat(store.of(flight(2)))
           .isEqualTo(

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * The private states of the flights that are carried over to a new line, by their ids on the former
- * line. Each part has a file of its own, which the releases that do not know it ignore.
+ * line. Each part has a file of its own.
  */
 public record CarriedStates(Legs legs, Items items) {
   /** The legs of the sorties. Releases up to 0.8.0 did not store them. */

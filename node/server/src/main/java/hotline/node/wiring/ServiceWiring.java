@@ -112,7 +112,6 @@ final class ServiceWiring implements Closeable {
                   context,
                   baseWiring.settledClock(),
                   context.threads(),
-                  context.changes(),
                   store,
                   watch.context()::setRetentionStart));
       detailExchange =

@@ -136,7 +136,7 @@ class PrivateRecoveryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"label TEXT", "callsign TEXT", "entity = new.entity"})
+  @ValueSource(strings = {"label TEXT", "callsign TEXT"})
   void wrongBitInTheNameOfAColumnCostsNothing(String definition) throws Exception {
     flipBit(Files.readString(file, ISO_8859_1).lastIndexOf(definition), 1);
     assertThatItIsRecovered(false);

@@ -215,6 +215,16 @@ class PrivateStoreTest {
     assertThat(store.intendedMeetings().partnersOf(second)).isEmpty();
   }
 
+  @Test
+  void rowOfABroadFlightThatWasNeverDeclaredExpires() throws IOException {
+    store.importedRows().save(FIRST, 0, REQUEST, "row", true);
+    store.importedRows().save(version(1, 1), 0, REQUEST, "row", false);
+    expireAt(START_US, false);
+    expireAt(START_US + 2 * DAY_US, false);
+    assertThat(store.importedRows().hasRow(FIRST.entity())).isFalse();
+    assertThat(store.importedRows().hasRow(version(1, 1).entity())).isTrue();
+  }
+
   @GateTest
   @Test
   void expiredRoutesLeaveNoTraceInTheFiles() throws IOException {
@@ -254,13 +264,14 @@ class PrivateStoreTest {
     }
   }
 
-  /** Writes a version as release 0.7.0 does, which knows only two tables. */
+  /** Writes a version as release 0.7.0 does, whereupon a trigger of 0.9.0 deleted its checksum. */
   private void declareAsOlderRelease(NoticeRef notice, String request, List<ExactVolume> volumes)
       throws IOException {
     String key = "x'%s', %d".formatted(notice.entity().hex(), notice.version());
     List<String> sql = new ArrayList<>();
     sql.add("INSERT OR REPLACE INTO own_notice VALUES (%s, NULL, '%s')".formatted(key, request));
     sql.add("DELETE FROM own_volume WHERE (entity, version) = (%s)".formatted(key));
+    sql.add("DELETE FROM own_volume_checksum WHERE (entity, version) = (%s)".formatted(key));
     for (int i = 0; i < volumes.size(); i++) {
       sql.add("INSERT INTO own_volume VALUES (%s, %d, %s)".formatted(key, i, blob(volumes.get(i))));
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Finds the faults that SQLite's own checks cannot find, because the database is valid but is not
@@ -100,9 +101,9 @@ final class CopyComparison {
 
   /**
    * Returns whether a definition differs from that of the schema, or a table that existed when the
-   * copy was written is gone.
+   * copy was written is gone without having been retired.
    */
-  boolean hasWrongDefinitions(Connection database, List<String> schema) {
+  boolean hasWrongDefinitions(Connection database, List<String> schema, List<String> retired) {
     Map<String, String> actual;
     try {
       actual = definitionsIn(database, "sqlite_schema");
@@ -110,13 +111,13 @@ final class CopyComparison {
       return false;
     }
     Set<String> earlierTables = tablesWhenCopied();
-    for (String statement : schema) {
+    for (String statement : Stream.concat(schema.stream(), retired.stream()).toList()) {
       Matcher name = NAME_PATTERN.matcher(statement);
       if (name.find()) {
         String stored = actual.get(name.group(1));
         // SQLite stores a definition as it was written, apart from this clause.
         if (stored == null
-            ? earlierTables.contains(name.group(1))
+            ? earlierTables.contains(name.group(1)) && !retired.contains(statement)
             : !stored.equals(statement.replace("IF NOT EXISTS ", ""))) {
           return true;
         }

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 /**
  * The format number of a data folder, which keeps a release from running on data that a later
  * release has migrated. A release that changes what is stored, in a way that the previous release
- * would misread or leave stale, increases {@link #CURRENT}.
+ * would misread or leave stale, increases {@link #CURRENT}. Each store migrates its own data when
+ * it is opened, so only a process that has called {@link #upgrade} may open one.
  *
  * <p>The number rises only when a node opens the folder. Commands such as {@code backup} and {@code
  * restore} copy it unchanged, so the previous release can restore any backup that was made before
@@ -21,7 +22,7 @@ public final class DataFormat {
   public static final String FILE_NAME = "format";
 
   /** The format that this release writes. */
-  public static final int CURRENT = 2;
+  public static final int CURRENT = 3;
 
   /**
    * The empty file that stops the releases that do not read the number. Before they open any stored

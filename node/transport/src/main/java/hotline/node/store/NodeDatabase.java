@@ -15,8 +15,10 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteException;
@@ -390,6 +392,33 @@ public final class NodeDatabase implements AutoCloseable {
       connection.setAutoCommit(true);
     } catch (SQLException e) {
       failure.addSuppressed(e);
+    }
+  }
+
+  public boolean hasTable(String name) throws IOException {
+    return readFirst("SELECT 1 FROM sqlite_schema WHERE name = ?", _ -> true, name).isPresent();
+  }
+
+  /**
+   * Moves the rows of tables that only earlier releases have, and drops those tables, in one
+   * transaction. This is the last step of opening the database, so a failure closes it.
+   *
+   * @param successors the table with the same columns that replaces each of them
+   */
+  public void mergeRetiredTables(Map<String, String> successors) throws IOException {
+    try {
+      inTransaction(() -> {
+        for (String table : new TreeSet<>(successors.keySet())) {
+          if (hasTable(table)) {
+            executeUpdate(
+                "REPLACE INTO %s SELECT * FROM %s".formatted(successors.get(table), table));
+            executeUpdate("DROP TABLE " + table);
+          }
+        }
+      });
+    } catch (IOException e) {
+      close();
+      throw e;
     }
   }
 

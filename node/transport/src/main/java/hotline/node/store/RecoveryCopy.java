@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
 
@@ -194,12 +195,15 @@ public final class RecoveryCopy {
    * Opens the database. If it is damaged or missing, this method sets it aside, and replaces it
    * with one that has its readable rows. A table that was damaged also gets the rows of the copy.
    *
+   * @param retired the definitions of the tables that only earlier releases have. A recovered
+   *     database has these tables too, so that the caller can migrate their rows.
    * @param corrections returns the statements that make the recovered rows safe to use, given the
    *     names of the tables that may have lost rows
    */
   public NodeDatabase openOrRecover(
       NodeDatabase.Opener opener,
       List<String> schema,
+      List<String> retired,
       Function<Set<String>, List<String>> corrections)
       throws IOException {
     if (!StoredFiles.exists(file) && hasSchema(recovered)) {
@@ -208,9 +212,9 @@ public final class RecoveryCopy {
     }
     NodeDatabase database;
     try {
-      database = NodeDatabase.open(file, _ -> openAndCompare(opener, schema), schema);
+      database = NodeDatabase.open(file, _ -> openAndCompare(opener, schema, retired), schema);
     } catch (DamagedDatabaseException _) {
-      recover(schema, corrections);
+      recover(Stream.concat(schema.stream(), retired.stream()).toList(), corrections);
       DatabaseDamage.setAside(file);
       Files.move(recovered, file);
       isCopyUsedUp = true;
@@ -221,13 +225,15 @@ public final class RecoveryCopy {
   }
 
   /** Opens the database, and refuses it before the schema would create what it has lost. */
-  private Connection openAndCompare(NodeDatabase.Opener opener, List<String> schema)
+  private Connection openAndCompare(
+      NodeDatabase.Opener opener, List<String> schema, List<String> retired)
       throws SQLException, IOException {
     if (isMissing(file)) {
       throw new DamagedDatabaseException(file, null);
     }
     Connection connection = opener.open(file);
-    if (comparison.hasWrongDefinitions(connection, schema) || holdsLessThanCopy(connection)) {
+    if (comparison.hasWrongDefinitions(connection, schema, retired)
+        || holdsLessThanCopy(connection)) {
       connection.close();
       throw new DamagedDatabaseException(file, null);
     }
@@ -293,7 +299,6 @@ public final class RecoveryCopy {
     }
   }
 
-  /** Returns the tables in the order of their definitions, on which triggers can depend. */
   private static List<String> listTables(Connection connection) throws SQLException {
     List<String> names = new ArrayList<>();
     try (Statement query = connection.createStatement();

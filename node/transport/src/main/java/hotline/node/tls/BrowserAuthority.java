@@ -40,8 +40,8 @@ import org.slf4j.LoggerFactory;
  * name constraints (RFC 5280, section 4.2.1.10) that limit it to the host of {@code public-url}, so
  * a thief of its key can impersonate only that host and the names below it.
  *
- * <p>A node uses this authority if the setting {@code certificate} is {@value #SERVER_FILE}. An
- * earlier release reads that file like any other certificate. This class is not thread-safe.
+ * <p>A node uses this authority if the setting {@code certificate} is {@value #SERVER_FILE}. This
+ * class is not thread-safe.
  */
 public final class BrowserAuthority {
   /** The file with the pages' key and certificate, relative to the data folder. */

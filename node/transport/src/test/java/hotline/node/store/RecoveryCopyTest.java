@@ -58,6 +58,7 @@ class RecoveryCopyTest {
         .openOrRecover(
             FILE_OPENER,
             SCHEMA,
+            List.of(),
             damaged -> {
               damagedTables.addAll(damaged);
               return List.of();

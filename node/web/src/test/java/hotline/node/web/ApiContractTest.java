@@ -145,7 +145,7 @@ class ApiContractTest {
       reached.add("joinCall");
       // Only the pages and the pagers, which run in the node, use these methods.
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
-      reached.addAll(List.of("readSortie", "hasLostLegs", "outlook", "outlookAfterChange"));
+      reached.addAll(List.of("readSortie", "outlook", "outlookAfterChange"));
       reached.addAll(
           List.of("displayImport", "noticeDeclaredAt", "enteredFlight", "watchedAircraftOf"));
       reached.addAll(

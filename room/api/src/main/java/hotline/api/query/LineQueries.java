@@ -48,11 +48,6 @@ public interface LineQueries {
      */
     Optional<EnteredFlight> enteredFlight(String entity, int version);
 
-    /**
-     * Returns whether a flight was a sortie, and an older release has since changed its volumes.
-     */
-    boolean hasLostLegs(String entity, int version);
-
     /** Returns the notice that the entry with this index declares or amends, if it does. */
     Optional<FlightViews.Notice> noticeDeclaredAt(long index);
 

@@ -7,7 +7,6 @@ import hotline.api.view.DisclosureDirection;
 import hotline.api.view.DisclosureViews;
 import hotline.api.view.FlightViews;
 import hotline.line.base.NoticeRef;
-import hotline.node.details.GivenVolumeIndex;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.notice.NoticeService;
 import hotline.text.Sentence;
@@ -56,7 +55,9 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   @Override
   public List<DisclosureViews.DisclosureTotal> disclosureTotals() {
     try {
-      return completeIndex()
+      return store
+          .exchanges()
+          .givenVolumes()
           .totalsSince(clock.instant().minus(Duration.ofDays(DisclosureViews.TOTAL_DAYS)));
     } catch (IOException e) {
       throw unreadable(e);
@@ -72,19 +73,12 @@ public final class DisclosureService implements NodeQueries.DisclosureQueries {
   public List<DisclosureViews.GivenVolumes> givenVolumes(String id) {
     Optional<NoticeRef> notice = notices.findLatestNoticeRef(id);
     try {
-      return notice.isEmpty() ? List.of() : completeIndex().findByFlight(notice.get().entity());
+      return notice.isEmpty()
+          ? List.of()
+          : store.exchanges().givenVolumes().findByFlight(notice.get().entity());
     } catch (IOException e) {
       throw unreadable(e);
     }
-  }
-
-  /** Returns the index, or refuses while it is behind, because its figures would be too low. */
-  private GivenVolumeIndex completeIndex() throws IOException {
-    GivenVolumeIndex index = store.exchanges().givenVolumes();
-    if (!index.indexNextBatch()) {
-      throw new RefusedException(RefusalCodes.BUSY, Sentence.of("disclosures.indexing"));
-    }
-    return index;
   }
 
   /** Returns a refusal, because an empty list would claim that nothing has been disclosed. */

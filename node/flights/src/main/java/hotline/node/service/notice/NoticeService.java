@@ -47,7 +47,6 @@ import hotline.record.cbor.Decoded;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -156,16 +155,6 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   @Override
   public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
     return enteredFlights.readSortie(route, isEnteredLater);
-  }
-
-  @Override
-  public boolean hasLostLegs(String entity, int version) {
-    try {
-      Optional<EntityId> id = parseEntityId(entity);
-      return id.isPresent() && store.hasLostLegs(new NoticeRef(id.get(), version));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the legs of a flight", e);
-    }
   }
 
   @Override

@@ -6,12 +6,10 @@ import hotline.line.notice.Notice;
 import hotline.line.terms.Retention;
 import hotline.line.terms.Terms;
 import hotline.line.terms.TermsDefaults;
-import hotline.node.base.ChangeCounter;
 import hotline.node.base.Loop;
 import hotline.node.base.Micros;
 import hotline.node.base.Threads;
 import hotline.node.clock.SettledClock;
-import hotline.node.details.GivenVolumeIndex;
 import hotline.node.own.FlightData;
 import hotline.node.own.PrivateStore;
 import hotline.node.service.common.ViewContext;
@@ -27,11 +25,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the work on {@code private.db} for which nothing should wait. It indexes the log of
- * disclosures, adds checksums to the volumes that an older release has stored, and deletes the
- * {@link FlightData} whose lifetime has passed on the {@link SettledClock}. It also refreshes the
- * copy from which damage is repaired, and announces which other private data has expired. It works
- * in small batches, with pauses in which other threads can use the database.
+ * Does the work on {@code private.db} for which nothing should wait. It adds checksums to the
+ * volumes that have none, and deletes the {@link FlightData} whose lifetime has passed on the
+ * {@link SettledClock}. It also refreshes the copy from which damage is repaired, and announces
+ * which other private data has expired. It works in small batches, with pauses in which other
+ * threads can use the database.
  */
 public final class PrivateStoreUpkeep implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(PrivateStoreUpkeep.class);
@@ -46,7 +44,6 @@ public final class PrivateStoreUpkeep implements Closeable {
   private final SettledClock settledClock;
   private final Threads threads;
   private final PrivateStore store;
-  private final ChangeCounter changes;
   private final Consumer<Instant> retentionListener;
   private final Loop loop;
 
@@ -68,7 +65,6 @@ public final class PrivateStoreUpkeep implements Closeable {
       ViewContext context,
       SettledClock settledClock,
       Threads threads,
-      ChangeCounter changes,
       PrivateStore store,
       Consumer<Instant> retentionListener) {
     this.retentionListener = retentionListener;
@@ -79,7 +75,6 @@ public final class PrivateStoreUpkeep implements Closeable {
     nextExpiryNs = startNs;
     nextCopyNs = startNs;
     this.store = store;
-    this.changes = changes;
     loop = threads.newLoop("private-upkeep", this::runBatch);
   }
 
@@ -92,8 +87,7 @@ public final class PrivateStoreUpkeep implements Closeable {
     try {
       store.writeAdoptedChecksums();
       store.retainWhileInUse(this::isInUse);
-      boolean isIndexed = indexSomeDisclosures();
-      boolean isDone = deleteSomeRoutes() && isIndexed;
+      boolean isDone = deleteSomeRoutes();
       if (threads.nanoTime() - nextCopyNs >= 0) {
         Duration pause = Duration.ofSeconds(refreshCopy() / COPY_BYTES_PER_SECOND_MAX);
         nextCopyNs = threads.nanoTime() + Math.max(pause.toNanos(), IDLE_DELAY.toNanos());
@@ -127,14 +121,6 @@ public final class PrivateStoreUpkeep implements Closeable {
     return store
         .recovery()
         .refreshCopy(own.stream().filter(this::mayBeFlown).collect(Collectors.toSet()));
-  }
-
-  private boolean indexSomeDisclosures() throws IOException {
-    GivenVolumeIndex index = store.exchanges().givenVolumes();
-    if (!index.isComplete() && index.indexNextBatch()) {
-      changes.increment();
-    }
-    return index.isComplete();
   }
 
   /** Returns whether nothing is left to delete at present. */

@@ -68,6 +68,7 @@ public final class EvidenceTransfers implements Closeable {
     sealedFiles = new SealedFiles(data);
     receiver = new EvidenceReceiver(context, sealedFiles);
     try {
+      context.folder().migrate();
       context.folder().readOutgoing(EvidenceTransfers::logDamage).stream()
           .collect(Collectors.groupingBy(Outgoing::party))
           .forEach((party, stored) -> sendersByParty.put(party, newSender(party, stored)));

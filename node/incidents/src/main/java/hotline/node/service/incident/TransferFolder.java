@@ -8,17 +8,16 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,8 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code from/PARTY/DIGEST} is a file that the party has sent and that matched its seal. An
  * unfinished file has a dot before its name, so backups omit it. {@code to/PARTY/DIGEST.json} is
- * the state of a file that an officer has handed over. A cancelled transfer has the suffix {@code
- * .cancelled} instead, because release 0.8.0 cannot read that state.
+ * the state of a file that an officer has handed over.
  *
  * <p>This class is thread-safe, provided that each party's files are written by one thread at a
  * time.
@@ -36,7 +34,6 @@ import java.util.stream.Stream;
 public final class TransferFolder {
   private static final String DIGEST_PATTERN = "[0-9a-f]{64}";
   private static final String STATE_SUFFIX = ".json";
-  private static final String CANCELLED_SUFFIX = ".cancelled";
 
   /** The number of a party's unfinished files that are kept while smaller ones overtake them. */
   private static final int UNFINISHED_FILES_MAX = 4;
@@ -130,38 +127,54 @@ public final class TransferFolder {
   /** Stores the state of a transfer. It is durable when this method returns. */
   void save(Outgoing transfer) throws IOException {
     Path folder = createFolder("to", transfer.party());
-    Path active = folder.resolve(transfer.digest() + STATE_SUFFIX);
-    Path cancelled = folder.resolve(transfer.digest() + CANCELLED_SUFFIX);
-    boolean isCancelled = transfer.state() == TransferState.CANCELLED;
-    stateFile(isCancelled ? cancelled : active).write(transfer);
-    if (Files.deleteIfExists(isCancelled ? active : cancelled)) {
-      sync(folder);
+    stateFile(folder.resolve(transfer.digest() + STATE_SUFFIX)).write(transfer);
+  }
+
+  /**
+   * Renames the states of cancelled transfers, which had a suffix of their own up to release
+   * 0.11.0. If a transfer has both files, it has been begun again.
+   */
+  void migrate() throws IOException {
+    for (Path each : listBelow("to", ".cancelled")) {
+      Path state =
+          each.resolveSibling(each.getFileName().toString().replace(".cancelled", STATE_SUFFIX));
+      if (StoredFiles.exists(state)) {
+        Files.delete(each);
+      } else {
+        Files.move(each, state, StandardCopyOption.ATOMIC_MOVE);
+      }
     }
   }
 
-  /** Returns whether a file has been sent, and every one of its transfers was cancelled. */
+  /**
+   * Returns whether a file has been sent, and every one of its transfers was cancelled. A state
+   * that cannot be read counts as cancelled, so that it never causes a disclosure.
+   */
   boolean isCancelled(Hash digest) throws IOException {
-    List<Path> parties = list(root.resolve("to"));
-    Predicate<String> anyHas =
-        suffix ->
-            parties.stream().anyMatch(party -> Files.exists(party.resolve(digest.hex() + suffix)));
-    return anyHas.test(CANCELLED_SUFFIX) && !anyHas.test(STATE_SUFFIX);
+    List<Path> states =
+        list(root.resolve("to")).stream()
+            .map(party -> party.resolve(digest.hex() + STATE_SUFFIX))
+            .filter(Files::exists)
+            .toList();
+    return !states.isEmpty()
+        && read(states, _ -> {}).stream().allMatch(it -> it.state() == TransferState.CANCELLED);
   }
 
   /** Returns the states that can be read, and reports each of the others. */
   List<Outgoing> readOutgoing(Consumer<IOException> damageListener) throws IOException {
-    // A transfer has both files after a crash, or if release 0.8.0 has begun it again.
-    List<Path> files = listBelow("to", CANCELLED_SUFFIX);
-    files.addAll(listBelow("to", STATE_SUFFIX));
-    Map<List<String>, Outgoing> all = new LinkedHashMap<>();
+    return read(listBelow("to", STATE_SUFFIX), damageListener);
+  }
+
+  private static List<Outgoing> read(List<Path> files, Consumer<IOException> damageListener) {
+    List<Outgoing> all = new ArrayList<>();
     for (Path each : files) {
       try {
-        stateFile(each).read().ifPresent(it -> all.put(List.of(it.party(), it.digest()), it));
+        stateFile(each).read().ifPresent(all::add);
       } catch (IOException e) {
         damageListener.accept(e);
       }
     }
-    return List.copyOf(all.values());
+    return all;
   }
 
   /** Returns whether any file has been handed over or has arrived. */

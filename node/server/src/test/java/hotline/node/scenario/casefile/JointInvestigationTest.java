@@ -219,6 +219,12 @@ class JointInvestigationTest {
     line.awaitAllEntriesConfirmedAtSouth();
     line.stop(NORTH);
     line.stop(SOUTH);
+    // Release 0.11.0 gave a cancelled transfer this suffix, and a crash could leave both files.
+    Path states = line.dataFolder(NORTH).resolve("transfers/to/south");
+    String name = Merkle.plain(large).hex();
+    Path cancelled =
+        Files.move(states.resolve(name + ".json"), states.resolve(name + ".cancelled"));
+    Files.copy(cancelled, states.resolve(Merkle.plain(small).hex() + ".cancelled"));
     var resentBytes = new AtomicInteger();
     answerAtSouth((honest, body) -> {
       resentBytes.addAndGet(body.length);
@@ -226,9 +232,8 @@ class JointInvestigationTest {
     });
     line.start();
     assertThat(atNorth(large).state()).isEqualTo(TransferState.CANCELLED);
-    assertThat(line.dataFolder(NORTH).resolve("transfers/to/south"))
-        .as("release 0.8.0 would resume the transfer, or fail to read its state")
-        .isDirectoryNotContaining("glob:**" + Merkle.plain(large).hex() + ".json");
+    assertThat(atNorth(small).state()).isEqualTo(TransferState.DELIVERED);
+    assertThat(states).isDirectoryNotContaining("glob:**.cancelled");
     assertThat(line.north().casework().withheldFiles(incident).orElseThrow().files())
         .extracting(EvidenceViews.WithheldFile::id)
         .containsExactly(seal);

@@ -199,7 +199,7 @@ class BroadFlightsTest {
   }
 
   @Test
-  void tablesOfEarlierReleasesHoldOnlyTheBlocksWhichOutliveTheRoute() throws Exception {
+  void otherTablesHoldOnlyTheBlocksWhichOutliveTheRoute() throws Exception {
     String flight = declare(route("HAWK1", "FL120").toBuilder().broad(true).build());
     List<FlightViews.Volume> blocks = own(flight).volumes();
     line.stop(TwoNodes.NORTH);

@@ -5,14 +5,11 @@ import static hotline.api.view.DisclosureViews.DisclosureBasis.FLIGHT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.DisclosureViews.DisclosureTotal;
 import hotline.api.view.DisclosureViews.GivenVolumes;
 import hotline.api.view.FlightViews;
-import hotline.node.own.PrivateStore;
 import hotline.node.scenario.TwoNodes;
-import hotline.node.store.NodeDatabase;
 import hotline.testkit.GateTest;
 import hotline.testkit.SqliteDamage;
 import java.io.IOException;
@@ -20,11 +17,7 @@ import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -85,7 +78,7 @@ class GivenVolumesTest {
   }
 
   @Test
-  void answerThatIsGivenWhileTheIndexIsBehindHidesNoEarlierOne() throws Exception {
+  void longLogIsIndexedWholeBeforeTheNextAnswer() throws Exception {
     try (TwoNodes line = new TwoNodes(folder).start().agreeOnTerms()) {
       String flight = declareRoute(line);
       int first = enquire(line, flight, "47.0 N 7.0 E", "3 NM");
@@ -94,37 +87,13 @@ class GivenVolumesTest {
       executeAtNorth(
           line,
           "DROP TABLE given",
-          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1000)"
-              + " INSERT INTO disclosure SELECT NULL, at_us, direction, iif(i = 900, 'west', peer),"
+          "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1100)"
+              + " INSERT INTO disclosure SELECT NULL, at_us, direction, iif(i = 1050, 'west', peer),"
               + " on_behalf, opened, withheld, digest, request, answer FROM disclosure, n");
-      Path file = line.dataFolder(TwoNodes.NORTH).resolve("private.db");
-      try (var store =
-          PrivateStore.open(
-              file,
-              NodeDatabase.Opener.FILE_OPENER,
-              _ -> Optional.empty(),
-              InstantSource.system())) {
-        assertThat(store.exchanges().givenVolumes().totalsSince(Instant.EPOCH)).isEmpty();
-        assertThat(store.exchanges().givenVolumes().indexNextBatch()).isFalse();
-      }
-
       var _ = line.start(TwoNodes.NORTH);
       int both = enquire(line, flight, "47.0 N 9.0 E", "3 NM");
-      line.stop(TwoNodes.NORTH);
-      var _ = line.start(TwoNodes.NORTH);
-      List<GivenVolumes> given = new ArrayList<>();
-      line.waitUntil(
-          () -> {
-            try {
-              return given.addAll(line.north().disclosures().givenVolumes(flight));
-            } catch (RefusedException e) {
-              assertThat(e.reply().sentence().toString()).contains("incomplete");
-              return false;
-            }
-          },
-          "the log has been indexed");
       assertThat(both).isGreaterThan(first);
-      assertThat(given)
+      assertThat(line.north().disclosures().givenVolumes(flight))
           .extracting(GivenVolumes::party, GivenVolumes::volumes)
           .containsExactly(tuple("south", both), tuple("west", first));
     }

@@ -268,11 +268,7 @@ class OrdinarySortiesTest {
                 .entity(flight.entity())
                 .broad(true)
                 .build());
-    assertThat(
-            entered(flight).map(EnteredFlight::sortie).isPresent()
-                || line.north().notices().hasLostLegs(flight.entity(), flight.version()))
-        .as("the legs are kept, or are said to be lost")
-        .isTrue();
+    assertThat(entered(flight).map(EnteredFlight::sortie)).isPresent();
   }
 
   @Test

@@ -14,14 +14,12 @@ import hotline.safetynet.picture.TermsMinima;
 import hotline.safetynet.picture.TrafficPicture;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 
 /** Reads the tracks, alerts and airspace against which reports are checked. Not thread-safe. */
 final class OwnPictureReader {
@@ -111,17 +109,13 @@ final class OwnPictureReader {
     return found;
   }
 
-  /** Release 0.7.0 reads the ID of a stored area as that of a flight, so it must have that form. */
   private DeclaredArea areaOf(KeepOutObstacle keepOut) {
     AreaTitle title = AreaTitle.ofKeepOut(keepOut.id(), keepOut.replaces(), keepOut.party(), true);
-    String id =
-        UUID.nameUUIDFromBytes(keepOut.id().getBytes(StandardCharsets.UTF_8))
-            .toString()
-            .replace("-", "");
     return new DeclaredArea(
         null,
         title,
-        new ProtectedArea(id, false, keepOut.volumes(), List.of(), Set.of(), isEnabled(title)));
+        new ProtectedArea(
+            keepOut.id(), false, keepOut.volumes(), List.of(), Set.of(), isEnabled(title)));
   }
 
   private boolean isEnabled(AreaTitle area) {

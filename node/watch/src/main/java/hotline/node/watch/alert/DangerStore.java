@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
@@ -28,9 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Stores the dangers, the doubts and the log of encounters in {@code alerts.db}. The table {@code
- * alert}, which earlier releases use too, has the numbers and the statistics of the alerts. Dangers
- * of one aircraft have a table of their own, because release 0.6.0 cannot read their kinds. For the
- * same reason towards release 0.8.0, {@code level_danger} is a third. This class is thread-safe.
+ * alert} has the numbers and the statistics of the alerts. This class is thread-safe.
  */
 final class DangerStore implements Closeable {
   /** The number of alerts that the statistics count. It normally covers years. */
@@ -50,14 +49,15 @@ final class DangerStore implements Closeable {
           "CREATE TABLE IF NOT EXISTS danger (kind TEXT, party TEXT, number INTEGER, at_us INTEGER,"
               + " unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE INDEX IF NOT EXISTS danger_by_time ON danger (unsettled, at_us)",
-          "CREATE TABLE IF NOT EXISTS aircraft_danger (kind TEXT, party TEXT, number INTEGER, at_us"
-              + " INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
-          "CREATE TABLE IF NOT EXISTS level_danger (kind TEXT, party TEXT, number INTEGER, at_us"
-              + " INTEGER, unsettled INTEGER, json TEXT, PRIMARY KEY (kind, party, number)) STRICT",
           "CREATE TABLE IF NOT EXISTS crossing (number INTEGER PRIMARY KEY, at_us INTEGER, json"
               + " TEXT) STRICT",
           "CREATE INDEX IF NOT EXISTS crossing_by_time ON crossing (at_us)",
           "CREATE TABLE IF NOT EXISTS carried (id INTEGER PRIMARY KEY, json TEXT) STRICT");
+
+  /** The tables of releases up to 0.11.0, each with the table that takes its rows. */
+  private static final Map<String, String> RETIRED_TABLES =
+      Map.of(
+          "aircraft_danger", "danger", "level_danger", "danger", "backstop_encounter", "encounter");
 
   private record LastNumber(DangerKind kind, String party, long number) {}
 
@@ -75,6 +75,7 @@ final class DangerStore implements Closeable {
             Stream.of(SCHEMA, EncounterStore.SCHEMA, StripStore.SCHEMA)
                 .flatMap(List::stream)
                 .toList());
+    database.mergeRetiredTables(RETIRED_TABLES);
     encounters = new EncounterStore(database);
     strips = new StripStore(database);
   }
@@ -106,12 +107,7 @@ final class DangerStore implements Closeable {
 
   /** Returns whether any danger is stored, even one that has ended. */
   boolean hasDangers() throws IOException {
-    return database
-        .readFirst(
-            "SELECT 1 FROM danger UNION ALL SELECT 1 FROM aircraft_danger"
-                + " UNION ALL SELECT 1 FROM level_danger LIMIT 1",
-            _ -> true)
-        .isPresent();
+    return database.readFirst("SELECT 1 FROM danger LIMIT 1", _ -> true).isPresent();
   }
 
   StripStore strips() {
@@ -126,8 +122,6 @@ final class DangerStore implements Closeable {
     database
         .read(
             "SELECT kind, party, MAX(number) FROM danger GROUP BY kind, party"
-                + " UNION SELECT kind, party, MAX(number) FROM aircraft_danger GROUP BY kind, party"
-                + " UNION SELECT kind, party, MAX(number) FROM level_danger GROUP BY kind, party"
                 + " UNION SELECT 'ALERT', '', MAX(id) FROM alert",
             row ->
                 new LastNumber(
@@ -151,12 +145,7 @@ final class DangerStore implements Closeable {
                         + CrossingLog.CROSSINGS_MAX,
                     SeenCrossing.class)
                 .reversed());
-    for (Danger each :
-        read(
-            "SELECT json FROM danger WHERE unsettled = 1"
-                + " UNION ALL SELECT json FROM aircraft_danger WHERE unsettled = 1"
-                + " UNION ALL SELECT json FROM level_danger WHERE unsettled = 1",
-            Danger.class)) {
+    for (Danger each : read("SELECT json FROM danger WHERE unsettled = 1", Danger.class)) {
       net.dangers().of(each.kind(), each.party()).restore(each, nowUs);
     }
     read("SELECT json FROM carried", SafetyNet.Carried.class)
@@ -211,7 +200,7 @@ final class DangerStore implements Closeable {
                         && each.has(DangerEvent.Type.ACKNOWLEDGED, each.revision())));
         boolean isEncounter = !each.kind().concernsOneAircraft();
         database.executeUpdate(
-            "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?)".formatted(tableOf(each.kind())),
+            "REPLACE INTO danger VALUES (?, ?, ?, ?, ?, ?)",
             each.kind().name(),
             each.party(),
             each.number(),
@@ -226,14 +215,6 @@ final class DangerStore implements Closeable {
         }
       }
     });
-  }
-
-  private static String tableOf(DangerKind kind) {
-    return switch (kind) {
-      case ALERT, AREA, REPORTED_ALERT, REPORTED_AREA -> "danger";
-      case AIRCRAFT_LOSS, DEVIATION, EMERGENCY, ARRANGEMENT_BREACH -> "aircraft_danger";
-      case OTHER_LEVELS -> "level_danger";
-    };
   }
 
   void save(CrossingLog log, long nowUs, LongFunction<Instant> toNodeTime) throws IOException {
@@ -309,8 +290,6 @@ final class DangerStore implements Closeable {
         "UPDATE alert SET first = '', second = '' WHERE at_us < ? AND first != ''", expiryUs);
     // Both values of the first column are named so that SQLite uses the index.
     database.executeUpdate("DELETE FROM danger WHERE unsettled IN (0, 1) AND at_us < ?", expiryUs);
-    database.executeUpdate("DELETE FROM aircraft_danger WHERE at_us < ?", expiryUs);
-    database.executeUpdate("DELETE FROM level_danger WHERE at_us < ?", expiryUs);
     database.executeUpdate(
         "DELETE FROM crossing WHERE at_us < ? OR number <= (SELECT MAX(number) FROM crossing) - ?",
         expiryUs,

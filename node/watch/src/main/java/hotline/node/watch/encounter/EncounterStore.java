@@ -47,15 +47,11 @@ public final class EncounterStore {
           CREATE INDEX IF NOT EXISTS encounter_by_time ON encounter (at_us, kind, party, number, own, cell,
             lat, lng, alarms, nuisance, warning_s, acknowledged_s)
           """,
-          // Release 0.7.0 cannot read the kind BACKSTOP, so those rows have a table of their own.
-          "CREATE TABLE IF NOT EXISTS backstop_encounter AS SELECT * FROM encounter WHERE 0",
-          "CREATE UNIQUE INDEX IF NOT EXISTS backstop_key ON backstop_encounter (raised_us, number)",
           "CREATE TABLE IF NOT EXISTS encounter_gap (until_us INTEGER) STRICT",
           "CREATE TABLE IF NOT EXISTS watched (from_us INTEGER PRIMARY KEY, to_us INTEGER, speed INTEGER) STRICT");
 
   private static final String SELECTED =
-      " FROM (SELECT * FROM encounter UNION ALL SELECT * FROM backstop_encounter)"
-          + " WHERE at_us >= ?1 AND at_us < ?2"
+      " FROM encounter WHERE at_us >= ?1 AND at_us < ?2"
           + " AND (?3 IS NULL OR kind = ?3) AND own >= ?4 AND (?5 IS NULL OR cell = ?5)"
           + " AND (?6 OR party = '') ";
   private static final int BACKSTOP_ROWS_PER_SOURCE_MAX = 10_000;
@@ -107,8 +103,7 @@ public final class EncounterStore {
   private void put(LoggedEncounter row, long raisedUs) throws IOException {
     EncounterPlace place = row.place();
     database.executeUpdate(
-        "REPLACE INTO %s VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
-            .formatted(row.kind() == EncounterKind.BACKSTOP ? "backstop_encounter" : "encounter"),
+        "REPLACE INTO encounter VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
         row.kind().name(),
         Objects.requireNonNullElse(row.reportedBy(), ""),
         row.number(),
@@ -182,11 +177,10 @@ public final class EncounterStore {
     database.executeUpdate("DELETE FROM encounter WHERE at_us < ?", expiryUs);
     database.executeUpdate(
         """
-        DELETE FROM backstop_encounter WHERE at_us < ? OR rowid IN (SELECT id FROM
+        DELETE FROM encounter WHERE rowid IN (SELECT id FROM
           (SELECT rowid AS id, ROW_NUMBER() OVER (PARTITION BY party ORDER BY at_us DESC) AS n
-            FROM backstop_encounter) WHERE n > ?)
+            FROM encounter WHERE kind = 'BACKSTOP') WHERE n > ?)
         """,
-        expiryUs,
         BACKSTOP_ROWS_PER_SOURCE_MAX);
     // Hours whose alarms have expired would make the rate of alarms seem lower.
     saveWatchedPeriod();

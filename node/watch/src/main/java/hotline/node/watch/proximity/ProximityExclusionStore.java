@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Stores the categories and flights for which the area proximity warning is switched off. A change
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 public final class ProximityExclusionStore implements Closeable {
   private static final String CREATE_TABLE_SQL =
-      "CREATE TABLE IF NOT EXISTS %s (scope TEXT NOT NULL, name TEXT NOT NULL,"
+      "CREATE TABLE IF NOT EXISTS exclusion (scope TEXT NOT NULL, name TEXT NOT NULL,"
           + " at_us INTEGER NOT NULL, officer TEXT NOT NULL, title TEXT NOT NULL,"
           + " PRIMARY KEY (scope, name)) STRICT";
 
@@ -40,11 +40,6 @@ public final class ProximityExclusionStore implements Closeable {
 
     public boolean isForAirspace() {
       return this == CATEGORY || this == NOTICE;
-    }
-
-    /** Release 0.5.0 would fail on an unknown scope in its table. */
-    private String table() {
-      return isForAirspace() ? "exclusion" : "boundary_switch";
     }
   }
 
@@ -71,22 +66,14 @@ public final class ProximityExclusionStore implements Closeable {
   }
 
   static ProximityExclusionStore open(Path file, NodeDatabase.Opener opener) throws IOException {
-    ProximityExclusionStore store =
-        new ProximityExclusionStore(
-            NodeDatabase.openOrSetAside(
-                file,
-                opener,
-                Stream.of(Scope.values())
-                    .map(Scope::table)
-                    .distinct()
-                    .map(CREATE_TABLE_SQL::formatted)
-                    .toList()));
+    NodeDatabase database = NodeDatabase.openOrSetAside(file, opener, List.of(CREATE_TABLE_SQL));
+    database.mergeRetiredTables(Map.of("boundary_switch", "exclusion"));
+    ProximityExclusionStore store = new ProximityExclusionStore(database);
     try {
       Map<Subject, Exclusion> loaded = new HashMap<>();
-      store
-          .database
+      database
           .read(
-              "SELECT * FROM exclusion UNION ALL SELECT * FROM boundary_switch",
+              "SELECT * FROM exclusion",
               row ->
                   new Exclusion(
                       new Subject(Scope.valueOf(row.getString(1)), row.getString(2)),
@@ -139,9 +126,7 @@ public final class ProximityExclusionStore implements Closeable {
   public synchronized void add(Exclusion exclusion) throws IOException {
     int _ =
         database.executeUpdate(
-            "INSERT OR IGNORE INTO "
-                + exclusion.subject().scope().table()
-                + " VALUES (?, ?, ?, ?, ?)",
+            "INSERT OR IGNORE INTO exclusion VALUES (?, ?, ?, ?, ?)",
             exclusion.subject().scope().name(),
             exclusion.subject().name(),
             Micros.fromInstant(exclusion.since()),
@@ -157,7 +142,7 @@ public final class ProximityExclusionStore implements Closeable {
       for (Subject each : subjects) {
         int _ =
             database.executeUpdate(
-                "DELETE FROM " + each.scope().table() + " WHERE scope = ? AND name = ?",
+                "DELETE FROM exclusion WHERE scope = ? AND name = ?",
                 each.scope().name(),
                 each.name());
       }

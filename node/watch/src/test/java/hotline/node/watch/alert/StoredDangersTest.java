@@ -1,6 +1,7 @@
 package hotline.node.watch.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import hotline.node.base.Micros;
 import hotline.node.store.NodeDatabase;
@@ -120,7 +121,32 @@ class StoredDangersTest {
   }
 
   @Test
-  void dangerOfOneAircraftIsRestoredFromATableThatEarlierReleasesIgnore(@TempDir Path folder)
+  void mergeThatFailsHalfWayChangesNothingAndIsRepeated(@TempDir Path folder) throws IOException {
+    Path file = folder.resolve("alerts.db");
+    new DangerStore(file, NodeDatabase.Opener.FILE_OPENER).close();
+    List<String> retired =
+        List.of(
+            "CREATE TABLE backstop_encounter AS SELECT * FROM encounter",
+            "INSERT INTO backstop_encounter (kind, party, raised_us, number) VALUES ('BACKSTOP', '', 1, 1)",
+            "CREATE TABLE level_danger (wrong)");
+    NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, retired).close();
+    assertThatIOException()
+        .isThrownBy(() -> new DangerStore(file, NodeDatabase.Opener.FILE_OPENER));
+    assertThat(kindsOfEncounters(file, "DROP TABLE level_danger")).isEmpty();
+
+    new DangerStore(file, NodeDatabase.Opener.FILE_OPENER).close();
+    assertThat(kindsOfEncounters(file)).containsExactly("BACKSTOP");
+  }
+
+  private static List<String> kindsOfEncounters(Path file, String... sql) throws IOException {
+    try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, List.of(sql))) {
+      return database.read("SELECT kind FROM encounter", row -> row.getString(1));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EMERGENCY, aircraft_danger", "OTHER_LEVELS, level_danger"})
+  void dangerInARetiredTableIsRestored(DangerKind kind, String table, @TempDir Path folder)
       throws IOException {
     Path file = folder.resolve("alerts.db");
     var facts =
@@ -132,17 +158,21 @@ class StoredDangersTest {
     SafetyNet net = new SafetyNet(() -> {});
     try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.save(
-          List.of(
-              new Danger(DangerKind.EMERGENCY, "", 7, 1, null, facts, null, List.of(raised), null)),
+          List.of(new Danger(kind, "", 7, 1, null, facts, null, List.of(raised), null)),
           _ -> false,
           STORED_US,
           Micros::toInstant);
+    }
+    List<String> retiring =
+        List.of("CREATE TABLE " + table + " AS SELECT * FROM danger", "DELETE FROM danger");
+    NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, retiring).close();
+
+    try (var store = new DangerStore(file, NodeDatabase.Opener.FILE_OPENER)) {
       store.restore(net, STORED_US, STORED_US);
     }
-    assertThat(net.dangers().of(DangerKind.EMERGENCY, "").find(7).orElseThrow().hasEnded())
-        .isFalse();
+    assertThat(net.dangers().of(kind, "").find(7).orElseThrow().hasEnded()).isFalse();
     try (var database = NodeDatabase.open(file, NodeDatabase.Opener.FILE_OPENER, List.of())) {
-      assertThat(database.read("SELECT kind FROM danger", row -> row.getString(1))).isEmpty();
+      assertThat(database.hasTable(table)).isFalse();
     }
   }
 }
