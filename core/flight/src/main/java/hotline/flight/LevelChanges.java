@@ -1,5 +1,6 @@
 package hotline.flight;
 
+import hotline.airspace.HeightBand;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.flight.Sortie.Change;
@@ -214,7 +215,12 @@ final class LevelChanges {
   }
 
   private Part blockOf(Piece piece, List<Window> open, TimeInterval times) {
-    Heights heights = Heights.of(piece.level());
+    HeightBand band = piece.level().volume().heights();
+    // The stored volumes of an earlier release include the extra foot of a block at one level.
+    Heights heights =
+        sortie.assumptions().tolerances() == null && piece.level().path() == null
+            ? new Heights(band.datum(), band.floor(), band.ceiling())
+            : Heights.of(piece.level());
     for (Window each : open) {
       heights = heights.including(heightsFrom(piece.startUs(), each), marginFeet);
     }
