@@ -4,6 +4,7 @@ import static hotline.simulator.sky.SceneFeed.ADSB;
 import static hotline.simulator.sky.SceneFeed.RADAR;
 import static hotline.simulator.sky.SceneFeed.SECOND_RADAR;
 
+import hotline.api.request.PointRequest;
 import hotline.testkit.GateTest;
 import java.util.ArrayList;
 import java.util.List;
@@ -244,6 +245,16 @@ class FormationScenesTest extends TwoPartyScenes {
     standingList("HAWK1");
     scene.aircraft("HAWK1", 0.03, 0.1).isParked().seenBy(ADSB, RADAR);
     landing("VISITOR", 0, false);
+    soundsAtMost(0, 70);
+  }
+
+  @Test
+  void visitorLandsInSilenceAtAPointThatHasJustBeenMarked() {
+    standingList("HAWK1");
+    scene.aircraft("HAWK1", 0.03, 0.1).isParked().seenBy(ADSB, RADAR);
+    landing("VISITOR", 0, false);
+    String position = SceneArea.place(0, 0.5).typedPlace();
+    var _ = scene.north.api().submit(new PointRequest.Save("Strip", position, true, "500 ft"));
     soundsAtMost(0, 70);
   }
 }

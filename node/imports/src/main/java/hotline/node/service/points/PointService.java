@@ -180,7 +180,11 @@ public final class PointService implements PointApi {
 
   /** Returns the entry for an answer. An own point that is chosen keeps its name and position. */
   private Optional<ListedPlace> toSave(ListedPlace answer, InputReader input) {
-    List<ListedPlace> listed = store.load().named(answer.name());
+    List<ListedPlace> listed = context.ownPoints().named(answer.name());
+    if (listed.stream().anyMatch(ListedPlace::comesFromSettings)) {
+      // An entry would hide the base, also after its setting has been corrected.
+      return Optional.empty();
+    }
     boolean isAgreed =
         input.points().stream().anyMatch(it -> it.getKey().equalsIgnoreCase(answer.name()));
     boolean isTown =
