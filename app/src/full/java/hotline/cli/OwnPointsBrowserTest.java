@@ -31,13 +31,13 @@ class OwnPointsBrowserTest {
         desk.locateAll("input[name=file]").setInputFiles(list);
         desk.click(desk.locateAll("button:text-is('Load a list')"));
         desk.awaitText("main", "Are these points airfields?").screenshot("points-question");
-        desk.pressButton("Yes, they are airfields").awaitText("main", "Yes, 1350 ft");
+        desk.pressButton("Yes, they are airfields").awaitText("main", "Airfield, 1350 ft");
         desk.click(desk.locateAll("tr:has-text('Kinyeti') [name=airfield]"))
             .awaitText("main", "Mark as airfield");
         desk.click(desk.locateAll("main a:has-text('Yida')"));
         desk.locateAll("input[name=airfield]:checked").waitFor();
         desk.fillField("elevation", "1400 ft").screenshot("points-airfields");
-        desk.pressButton("Save").awaitText("main", "Yes, 1400 ft");
+        desk.pressButton("Save").awaitText("main", "Airfield, 1400 ft");
 
         assertThat(north.points().listedPoints("", 0, 10).points())
             .map(it -> it.name() + " " + it.airfield())

@@ -32,24 +32,26 @@
         !{boolean isAirfield = Boolean.TRUE.equals(point.airfield());}
         <tr>
           <th scope="row"><a href="${list.correctionUrl(point)}">${Format.userText(point.name())}</a></th>
-          <td class="wrap-ok">${Format.isolateValue(point.text())}</td>
-          <td>@if(isAirfield)${point.elevationFt() == null ? page.text("points.elevation-unknown") : page.text("points.elevation", point.elevationFt())}@endif</td>
+          <td class="wrap-ok">
+            ${Format.isolateValue(point.text())}
+            @if(isAirfield)
+              <br>${point.elevationFt() == null ? page.text("points.elevation-unknown") : page.text("points.elevation", point.elevationFt())}
+            @endif
+            @if(!point.stretch())
+              !{var mark = page.form(PointRequest.Mark.class);}
+              @template.part.form(mark, css = "row", explain = false, body = @`
+                @template.part.hidden(mark, "name", point.name())
+                @template.part.button(mark, "airfield", isAirfield ? "no" : "yes", page.text(isAirfield ? "points.unmark" : "points.mark"), css = "btn quiet")
+              `)
+            @endif
+          </td>
           <td>${page.word("points.source", point.source())}, ${page.time(point.changed())}</td>
           <td>
-            <div class="row">
-              !{var remove = page.form(PointRequest.Remove.class);}
-              @template.part.form(remove, explain = false, body = @`
-                @template.part.hidden(remove, "name", point.name())
-                <button class="btn">${page.text("points.remove")}</button>
-              `)
-              @if(!point.stretch())
-                !{var mark = page.form(PointRequest.Mark.class);}
-                @template.part.form(mark, explain = false, body = @`
-                  @template.part.hidden(mark, "name", point.name())
-                  @template.part.button(mark, "airfield", isAirfield ? "no" : "yes", page.text(isAirfield ? "points.unmark" : "points.mark"), css = "btn")
-                `)
-              @endif
-            </div>
+            !{var remove = page.form(PointRequest.Remove.class);}
+            @template.part.form(remove, explain = false, body = @`
+              @template.part.hidden(remove, "name", point.name())
+              <button class="btn">${page.text("points.remove")}</button>
+            `)
           </td>
         </tr>
       @endfor
