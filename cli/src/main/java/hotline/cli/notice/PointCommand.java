@@ -3,11 +3,11 @@ package hotline.cli.notice;
 import hotline.api.query.PointApi;
 import hotline.api.query.PointApi.ListedPoint;
 import hotline.api.request.PointRequest;
+import hotline.cli.command.ExitCode;
 import hotline.cli.command.NodeOptions;
 import hotline.cli.print.Output;
 import hotline.cli.print.QuantityText;
 import hotline.cli.print.Table;
-import hotline.text.Sentence;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -121,20 +121,24 @@ public final class PointCommand {
           PointRequest.@Nullable AirfieldAnswer airfields,
       @Parameters(paramLabel = "FILE", description = "The list of points.") Path file) {
     byte[] bytes = node.readFile(file, PointApi.FILE_BYTES_MAX);
-    return node.submit(
-        _ -> new PointRequest.Load(bytes, replace, encoding, airfields),
-        (output, reply) -> {
-          if (asksAboutAirfields(reply.sentence())) {
-            output.printLine(
-                "To answer, repeat this command with --airfields yes or --airfields no.");
-          }
-        });
+    int code = node.submit(new PointRequest.Load(bytes, replace, encoding, airfields));
+    if (code == ExitCode.SUCCESS && airfields == null) {
+      node.printUnlessJson(output -> printOpenQuestion(node, output));
+    }
+    return code;
   }
 
-  private static boolean asksAboutAirfields(Sentence text) {
-    return text.key().equals("points.ask-airfields")
-        || text.values().stream()
-            .anyMatch(it -> it instanceof Sentence part && asksAboutAirfields(part));
+  private static void printOpenQuestion(NodeOptions node, Output output) {
+    var _ =
+        node.withClient(line -> {
+          PointApi.AirfieldQuestion question = line.points().listedPoints("", 0, 1).question();
+          if (question != null) {
+            output.printLine(
+                "To answer for the list with %s, load it again with --airfields yes or --airfields no."
+                    .formatted(question.names().getFirst()));
+          }
+          return ExitCode.SUCCESS;
+        });
   }
 
   @Command(

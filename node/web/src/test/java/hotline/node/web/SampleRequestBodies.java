@@ -171,6 +171,7 @@ final class SampleRequestBodies {
           Map.entry("post-import-remember", "{\"file\": \"00\", \"settings\": [\"point-WIL\"]}"),
           Map.entry("post-points", "{\"name\": \"WIL\", \"position\": \"47N 8E\"}"),
           Map.entry("post-points-stretches", "{\"name\": \"WIL G5 FRI\", \"via\": \"DCT\"}"),
+          Map.entry("post-points-mark", "{\"name\": \"WIL\", \"airfield\": true}"),
           Map.entry("post-points-remove", "{\"name\": \"WIL\"}"),
           Map.entry("post-points-load", "file"),
           Map.entry("post-import-review", "{\"file\": \"00\"}"),

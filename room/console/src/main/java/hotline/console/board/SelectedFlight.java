@@ -52,9 +52,10 @@ public record SelectedFlight(FlightBoard board, FlightBoard.Row row, FlightOutlo
   private static final long BUFFERS_FEET = 2_000;
 
   /**
-   * A base whose heights span more than this covers every elevation, because its own is unknown.
+   * A base whose heights span more than this has no exact elevation. An unknown one reaches this
+   * far below sea level.
    */
-  private static final long KNOWN_BASE_DEPTH_MAX_FEET = 10_000;
+  private static final long KNOWN_BASE_DEPTH_MAX_FEET = 1_500;
 
   /** With more conflicts than this, their sentences take the place of the map. */
   private static final int CONFLICTS_ON_MAP_MAX = 2;
