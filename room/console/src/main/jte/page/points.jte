@@ -45,7 +45,7 @@
               `)
             @endif
           </td>
-          <td>${page.word("points.source", point.source())}, ${page.time(point.changed())}</td>
+          <td>${page.word("points.source", point.source())},<br>${page.time(point.changed())}</td>
           <td>
             !{var remove = page.form(PointRequest.Remove.class);}
             @template.part.form(remove, explain = false, body = @`
