@@ -109,7 +109,7 @@ final class FlightPlanConverter {
         plan.taxi() == null ? usualTaxi : ImportedLegs.writeSeconds(plan.taxi().toSeconds());
     long taxiUs = taxi.equals(ImportedLegs.writeSeconds(0)) ? 0 : TypedDuration.us(taxi);
     draft.takeOff = offBlocksOn(day).plusSeconds(taxiUs / 1_000_000);
-    draft.notes.addFirst(Sentence.of("filed.assumed", taxi, legs.margin, legs.width));
+    draft.notes.addFirst(Sentence.of("filed.assumed", taxi, legs.margin.write(), legs.width));
     draft.notes.addAll(places.describeOrigins());
     if (plan.hasAlternates()) {
       draft.notes.add(Sentence.of("filed.alternates"));
@@ -171,14 +171,15 @@ final class FlightPlanConverter {
     return points.stream().anyMatch(each -> each.position().distanceMm(place) <= rangeMm);
   }
 
-  private void compareEstimates(PlanTiming timing, Duration margin) {
+  private void compareEstimates(PlanTiming timing, ImportedLegs legs) {
     List<String> unused = new ArrayList<>();
     List<String> missed = new ArrayList<>();
     for (FiledPlan.Estimate each : plan.estimates()) {
       OptionalDouble miss = timing.missOf(each);
       if (miss.isEmpty()) {
         unused.add(each.name());
-      } else if (miss.getAsDouble() > (double) Math.max(60, margin.toSeconds())) {
+      } else if (miss.getAsDouble()
+          > (double) Math.max(60, legs.marginAfter(each.elapsed()).toSeconds())) {
         missed.add(each.name());
       }
     }
@@ -270,10 +271,9 @@ final class FlightPlanConverter {
             answers,
             points.getFirst().text(),
             elevationOf(plan.steps().getFirst()),
-            Math.max(0, flightSeconds),
             uncertainSeconds,
             0);
-    compareEstimates(timing, legs.marginDuration());
+    compareEstimates(timing, legs);
     // A flight that only stays at its aerodrome does so for all of its time.
     long spareSeconds = stillAirSeconds == 0 ? Math.max(0, flightSeconds) : 0;
     Point at = points.getFirst();

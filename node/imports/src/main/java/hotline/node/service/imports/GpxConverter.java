@@ -40,6 +40,9 @@ final class GpxConverter {
   /** The lowest airport within this distance shows that the ground is not at sea level. */
   private static final double SURROUNDINGS_NM = 20;
 
+  /** A stay needs a circle, even if the route has no width. */
+  private static final long STAY_RADIUS_MIN_MM = TypedDistance.NAUTICAL_MILE_MM / 2;
+
   private final GpxPath path;
   private final SortieAnswers answers;
   private final InputReader input;
@@ -78,13 +81,13 @@ final class GpxConverter {
         knots
             .map(speed -> SimplifiedTrack.atSpeed(path, speed))
             .orElseGet(() -> SimplifiedTrack.atRecordedTimes(timed.orElseThrow()));
-    Duration margin = writeLegs(track, levels.get());
+    ImportedLegs legs = writeLegs(track, levels.get());
     compareLevels(track, levels.get());
     if (timed.isEmpty() && GpxTimes.hasTimes(path)) {
       (path.element().equals("trk") ? draft.warnings : draft.notes)
           .add(Sentence.of("gpx.times-unused"));
     }
-    timed.ifPresent(each -> compareTimes(each, takeOff.get(), knots, margin));
+    timed.ifPresent(each -> compareTimes(each, takeOff.get(), knots, legs));
     draft.takeOff = takeOff.get().truncatedTo(ChronoUnit.SECONDS);
     LocalDateTime start = LocalDateTime.ofInstant(draft.takeOff, ZoneOffset.UTC);
     draft.subject =
@@ -106,13 +109,17 @@ final class GpxConverter {
   }
 
   private void compareTimes(
-      GpxPath timed, Instant takeOff, Optional<Double> knots, Duration margin) {
+      GpxPath timed, Instant takeOff, Optional<Double> knots, ImportedLegs legs) {
     Instant stated = requireNonNull(timed.points().getFirst().time());
     Duration difference = knots.map(it -> GpxTimes.differenceAt(it, timed)).orElse(Duration.ZERO);
-    if (stated.isAfter(Micros.toInstant(input.nowUs()))) {
-      difference = difference.plus(Duration.between(stated, takeOff).abs());
-    }
-    if (difference.compareTo(margin.plusMinutes(1)) >= 0) {
+    Duration offset =
+        stated.isAfter(Micros.toInstant(input.nowUs()))
+            ? Duration.between(stated, takeOff).abs()
+            : Duration.ZERO;
+    difference = difference.plus(offset);
+    Duration flown = Duration.between(stated, requireNonNull(timed.points().getLast().time()));
+    if (offset.compareTo(legs.marginAfter(Duration.ZERO).plusMinutes(1)) >= 0
+        || difference.compareTo(legs.marginAfter(flown).plusMinutes(1)) >= 0) {
       draft.warnings.add(
           Sentence.of("gpx.times-differ", difference.truncatedTo(ChronoUnit.MINUTES)));
     }
@@ -168,15 +175,14 @@ final class GpxConverter {
         .isPresent();
   }
 
-  /** Writes the text of the sortie, and returns its margin. */
-  private Duration writeLegs(SimplifiedTrack track, String levels) {
+  /** Writes the text of the sortie. */
+  private ImportedLegs writeLegs(SimplifiedTrack track, String levels) {
     boolean usesElevations = levels.equals(SortieAnswers.FILE_LEVELS);
     var legs =
         new ImportedLegs(
             answers,
             ImportedLegs.write(track.origin()),
             elevationOf(path.points().getFirst(), usesElevations),
-            Math.round(track.legs().stream().mapToDouble(SimplifiedTrack.Leg::seconds).sum()),
             0,
             track.deviationMm());
     for (SimplifiedTrack.Leg leg : track.legs()) {
@@ -184,11 +190,14 @@ final class GpxConverter {
       if (leg.knots() > 0) {
         legs.flyTo(ImportedLegs.write(leg.to()), level, leg.knots());
       } else {
-        legs.stay(level, Math.round(leg.seconds()), TypedDistance.mm(legs.width) / 2);
+        legs.stay(
+            level,
+            Math.round(leg.seconds()),
+            Math.max(STAY_RADIUS_MIN_MM, TypedDistance.mm(legs.width) / 2));
       }
     }
     draft.text = legs.land(elevationOf(path.points().getLast(), usesElevations));
-    draft.notes.add(Sentence.of("gpx.assumed", legs.margin, legs.width));
+    draft.notes.add(Sentence.of("gpx.assumed", legs.margin.write(), legs.width));
     if (track.legs().size() + 1 < path.points().size()) {
       draft.notes.add(
           Sentence.of(
@@ -197,7 +206,7 @@ final class GpxConverter {
               track.legs().size(),
               ImportedLegs.writeMm(track.deviationMm())));
     }
-    return legs.marginDuration();
+    return legs;
   }
 
   private String elevationOf(GpxPath.Point base, boolean usesElevations) {

@@ -2,36 +2,31 @@ package hotline.node.service.imports;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
-import hotline.airspace.typed.TypedDuration;
 import hotline.api.input.SortieSetting;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
+import hotline.flight.Tolerances.Margin;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Writes an imported flight in the notation of {@link SortieText}. The flight begins and ends on
- * the ground, and gets the width and the margin in time that neither format gives.
+ * the ground. Neither format gives a width or a margin in time, so the party's defaults apply.
  */
 final class ImportedLegs {
-  private static final String DEFAULT_WIDTH = "5 NM";
-
-  /** The default margin is this much for the take-off, and a tenth of the flight time for wind. */
-  private static final long TAKE_OFF_MARGIN_MINUTES = 5;
-
-  private static final long MARGIN_MINUTES_MAX = 60;
-
   /** The whole width of the corridor. */
   final String width;
 
-  final String margin;
+  final Margin margin;
 
   private final List<Row> rows = new ArrayList<>();
   private final Map<Item, String> options = new EnumMap<>(Item.class);
@@ -47,33 +42,19 @@ final class ImportedLegs {
       SortieAnswers answers,
       String place,
       String elevation,
-      long flightSeconds,
       long uncertainSeconds,
       long deviationMm) {
-    long marginMinutes =
-        TAKE_OFF_MARGIN_MINUTES
-            + Math.ceilDiv(flightSeconds, 600)
-            + Math.ceilDiv(uncertainSeconds, 60);
-    margin =
-        answers
-            .find(SortieSetting.MARGIN)
-            .orElse(Math.min(MARGIN_MINUTES_MAX, marginMinutes) + " min");
-    width =
-        writeMm(
-            TypedDistance.mm(answers.find(SortieSetting.WIDTH).orElse(DEFAULT_WIDTH))
-                + 2 * deviationMm);
+    margin = answers.margin(TimeUnit.MINUTES.toMicros(Math.ceilDiv(uncertainSeconds, 60)));
+    width = writeMm(answers.widthMm() + 2 * deviationMm);
     options.put(Item.WIDTH, width);
-    if (!margin.equals(writeSeconds(0))) {
-      options.put(Item.MARGIN, margin);
-    }
+    options.put(Item.MARGIN, margin.write());
     answers.find(SortieSetting.RATE).ifPresent(rate -> options.put(Item.RATE, rate));
     rows.add(new Row(place, Map.of(Item.TAKE_OFF, elevation)));
   }
 
-  Duration marginDuration() {
-    return margin.equals(writeSeconds(0))
-        ? Duration.ZERO
-        : Duration.ofSeconds(TypedDuration.us(margin) / 1_000_000);
+  /** Returns the margin after some time on the legs. */
+  Duration marginAfter(Duration flown) {
+    return Duration.of(margin.afterUs(TimeUnit.MICROSECONDS.convert(flown)), ChronoUnit.MICROS);
   }
 
   void flyTo(String place, String level, double knots) {

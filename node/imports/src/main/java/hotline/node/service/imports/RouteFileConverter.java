@@ -6,6 +6,7 @@ import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
+import hotline.flight.Tolerances;
 import hotline.formats.AtsMessage;
 import hotline.formats.GpxPath;
 import hotline.formats.RouteFile;
@@ -34,18 +35,19 @@ final class RouteFileConverter {
   private final List<ListedSortie> items = new ArrayList<>();
 
   private RouteFileConverter(
-      Map<String, String> settings, PointList points, SpreadsheetReview.Environment line) {
+      SortieAnswers answers, PointList points, SpreadsheetReview.Environment line) {
     this.line = line;
     this.points = points;
-    answers = new SortieAnswers(settings);
+    this.answers = answers;
   }
 
   static SortieList convert(
       RouteFile file,
       Map<String, String> settings,
+      Tolerances defaults,
       PointList points,
       SpreadsheetReview.Environment line) {
-    var converter = new RouteFileConverter(settings, points, line);
+    var converter = new RouteFileConverter(new SortieAnswers(settings, defaults), points, line);
     file.messages().forEach(converter::addMessage);
     file.paths().forEach(each -> converter.addPath(each, file));
     return new SortieList(

@@ -10,6 +10,8 @@ import hotline.api.input.SortieText;
 import hotline.api.query.ImportApi;
 import hotline.api.query.ImportApi.ImportSetting;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
+import hotline.flight.Tolerances;
+import hotline.flight.Tolerances.Margin;
 import hotline.formats.AirspaceItem;
 import hotline.node.base.Micros;
 import hotline.safetynet.flight.MemberNames;
@@ -45,13 +47,28 @@ final class SortieAnswers {
   private static final int CALL_SIGN_LENGTH_MAX = 20;
 
   private final Map<String, String> settings;
+  private final Tolerances defaults;
   private final Set<String> offered = new LinkedHashSet<>();
   private final Map<String, ImportQuestion> questions = new LinkedHashMap<>();
 
   private boolean hasAsked;
 
-  SortieAnswers(Map<String, String> settings) {
+  SortieAnswers(Map<String, String> settings, Tolerances defaults) {
     this.settings = settings;
+    this.defaults = defaults;
+  }
+
+  /** Returns the width of the corridor, which is the party's default unless it is set. */
+  long widthMm() {
+    return find(SortieSetting.WIDTH).map(TypedDistance::mm).orElse(defaults.widthMm());
+  }
+
+  /** Returns the margin that is set, or else the party's default with an extra allowance. */
+  Margin margin(long extraUs) {
+    Margin usual = defaults.margin();
+    return find(SortieSetting.MARGIN)
+        .map(Margin::parse)
+        .orElse(new Margin(Math.min(Margin.MAX_US, usual.takeOffUs() + extraUs), usual.percent()));
   }
 
   /** Returns the value of an optional setting. */
@@ -164,7 +181,8 @@ final class SortieAnswers {
       case FORMATION -> String.join(", ", MemberNames.parse(List.of(value)));
       case LEVELS -> value.equalsIgnoreCase(FILE_LEVELS) ? FILE_LEVELS : checkLevels(value, input);
       case VFR_LEVELS, CLIMB_TOP -> checkLevels(value, input);
-      case TAXI, MARGIN -> {
+      case MARGIN -> Margin.parse(value.equals("0") ? "0 s" : value).write();
+      case TAXI -> {
         long us = value.matches("0(?: ?min)?") ? 0 : TypedDuration.us(value);
         if (us > TimeUnit.HOURS.toMicros(1)) {
           throw new BadInput("input.sortie.margin");

@@ -22,6 +22,7 @@ import hotline.api.view.FlightViews;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.api.view.SpreadsheetViews.RowChange;
+import hotline.flight.Tolerances;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
 import hotline.testkit.LiveFolder;
@@ -60,7 +61,9 @@ class FlightPlanImportTest {
   static void startLine(@TempDir Path temporary) throws IOException {
     folder = temporary;
     day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
-    line = new TwoNodes(folder).start().agreeOnTerms();
+    line = new TwoNodes(folder);
+    line.tolerances = Tolerances.DEFAULT;
+    line.start().agreeOnTerms();
   }
 
   @AfterAll
@@ -108,6 +111,25 @@ class FlightPlanImportTest {
 
   private static Instant at(int hour, int minute) {
     return day.atTime(hour, minute).toInstant(ZoneOffset.UTC);
+  }
+
+  @Test
+  void planHasThePartysTolerancesUnlessOthersAreSet() {
+    String plan = PLAN.formatted("USUAL", "1030");
+
+    assertThat(notationOf(review(plan))).contains("width 10 NM, margin 2 min + 15 %");
+    assertThat(notationOf(review(plan, "width=0 NM", "margin=0")))
+        .contains("width 0 NM, margin 0 min");
+    assertThat(notationOf(review(plan, "width=", "margin=5 min + 10 %")))
+        .contains("width 10 NM, margin 5 min + 10 %");
+    assertThat(notationOf(review(plan))).as("a saved setting").contains("margin 5 min + 10 %");
+    assertThat(notationOf(review(plan, "margin="))).contains("margin 2 min + 15 %");
+  }
+
+  private static String notationOf(ImportReview review) {
+    return requireNonNull(requireNonNull(review.items().getFirst().declare()).route())
+        .points()
+        .getFirst();
   }
 
   @Test

@@ -9,6 +9,7 @@ import hotline.api.query.ImportApi.ImportItem;
 import hotline.api.query.ImportApi.ImportQuery;
 import hotline.api.query.ImportApi.ImportReview;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
+import hotline.flight.Tolerances;
 import hotline.line.terms.TermsDefaults;
 import hotline.node.scenario.TwoNodes;
 import hotline.testkit.GateTest;
@@ -41,7 +42,9 @@ class WholePlanImportTest {
   @BeforeAll
   static void startLine(@TempDir Path folder) throws IOException {
     day = LocalDate.ofInstant(TwoNodes.START, ZoneOffset.UTC).plusDays(2);
-    line = new TwoNodes(folder).start().agreeOnTerms();
+    line = new TwoNodes(folder);
+    line.tolerances = Tolerances.DEFAULT;
+    line.start().agreeOnTerms();
   }
 
   @AfterAll
