@@ -231,7 +231,8 @@ class FlightPagesTest {
       assertThat(visible(get(address)))
           .as(address)
           .contains(ROUTE, "FL200")
-          .doesNotContain("FL190–FL210", "centre");
+          .doesNotContain("FL190–FL210")
+          .doesNotContainPattern("centre(?! line)");
     }
 
     TwoPartyLine.awaitJson(

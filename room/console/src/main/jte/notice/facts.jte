@@ -16,4 +16,5 @@
   @if(flight.notice().late())${AlarmShapes.renderLabelledShape("p3", page.text("notice.late"))}@endif
 </dd>
 @template.part.fact(page.text("flight.speed"), flight.speed().map(Format::isolateValue).orElse(null))
+@template.part.fact(page.text("flight.tolerances"), flight.tolerances().map(page::localise).orElse(null))
 @template.part.fact(page.text("notice.field.category"), flight.notice().category())

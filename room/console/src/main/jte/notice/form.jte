@@ -18,6 +18,7 @@
 @param Pages.Request typed
 @param FieldFeedback notes
 @param Content verdict
+@param java.util.Map<hotline.api.input.SortieText.Item, String> unstated
 @param FlightViews.Notice amended = null
 @param Boolean merged = false
 @param FlightText kept = null
@@ -56,7 +57,7 @@
       <p class="to-sortie"><a href="/notices/new?as=sortie">${page.text("sortie.to-rows")}</a></p>
     @endif
     @if(rows.isPresent())
-      @template.notice.rows(page, rows, notes)
+      @template.notice.rows(page, rows, notes, unstated)
     @else
       <label>
         ${page.text("notice.form.label")}

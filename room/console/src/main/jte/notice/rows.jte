@@ -4,6 +4,7 @@
 @param hotline.console.page.PageContext page
 @param SortieRows rows
 @param hotline.console.page.FieldFeedback notes
+@param java.util.Map<hotline.api.input.SortieText.Item, String> unstated
 !{var note = notes.notesByField();}
 !{var headings = page.textColumns("sortie.rows.columns");}
 <div class="fields sortie-head">
@@ -38,12 +39,15 @@
   @endfor
   <input type="hidden" name="where" value="-">
   @template.part.note("where", note.get("where"))
-  <p class="note">${page.text("sortie.rows.hint")}</p>
-  <details open="${rows.hasOptionalValues()}">
+  <p class="note">${page.text("sortie.rows.hint")} ${page.text("sortie.rows.airborne")}</p>
+  <details open="${rows.hasOptionalValues(unstated)}">
     <summary>${page.text("sortie.rows.more")}</summary>
     <div class="fields">
       @for(String name : SortieRows.OPTIONAL_FIELDS)
-        @template.notice.input(page.word("sortie.field", name), name, rows.value(name), example = page.text("sortie.field.example", SortieRows.EXAMPLES.get(name)))
+        !{String example = SortieRows.EXAMPLES.get(name);}
+        @template.notice.input(page.word("sortie.field", name), name, rows.value(name), example = example == null
+            ? page.text("sortie.field.default", SortieRows.defaultOf(name, unstated))
+            : page.text("sortie.field.example", example))
       @endfor
     </div>
   </details>

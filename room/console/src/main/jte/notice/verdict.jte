@@ -20,6 +20,7 @@
 @param java.util.List<hotline.api.view.FlightObstacle> obstacles = java.util.List.of()
 @param hotline.api.view.LevelFinding levels = null
 @param hotline.text.Sentence terrain = null
+@param hotline.text.Sentence tolerances = null
 !{var crossed = checked == null ? obstacles : checked.obstacles();}
 !{long keepOuts = crossed.stream().filter(each -> each.keepOut()).count();}
 !{var ownFlights = result == null || result.ownFlights() == null ? java.util.List.<String>of() : result.ownFlights();}
@@ -64,6 +65,7 @@
       @if(!page.hasUrgentProfile())<p class="soft">${page.text("notice.check.enquired")}</p>@endif
     @endif
     @template.notice.obstacles(page, crossed, typed = typed)
+    @template.notice.tolerances(page, tolerances)
     @if(possible > 0 && result == null)<p class="soft">${page.text("notice.check.possible-means")}</p>@endif
     @if(checked.route() != null && !isRoute)<p id="corridor">${page.localise(checked.route())}</p>@endif
     @if(seen.late())
@@ -98,8 +100,10 @@
     @template.notice.obstacles(page, crossed, typed = typed)
     @if(terrain != null)<p id="terrain">${AlarmShapes.renderLabelledShape("p2", page.localise(terrain))}</p>@endif
     @if(levels != null)@template.notice.draftLevels(page, levels, typed, null)@endif
+    @template.notice.tolerances(page, tolerances)
   @else
     <h2 id="check-said">${page.text("notice.check.none")}</h2>
     @if(sortie != null)@template.notice.profile(page, sortie)@endif
+    @template.notice.tolerances(page, tolerances)
   @endif
 </section>

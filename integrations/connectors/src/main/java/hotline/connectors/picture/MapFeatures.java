@@ -66,7 +66,7 @@ public final class MapFeatures {
       FlightViews.Notice notice, FlightViews.@Nullable Volume volume, LineMode mode) {
     FlightViews.Band band = volume == null ? notice.band() : volume.band();
     String floor = ExportText.formatHeight(band.datum(), band.floor());
-    String ceiling = ExportText.formatHeight(band.datum(), band.ceiling());
+    String ceiling = ExportText.formatHeight(band.datum(), band.highest());
     String label = volume == null ? null : notice.label();
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("reference", notice.reference());
@@ -82,7 +82,9 @@ public final class MapFeatures {
     String name =
         (isDeviating(notice) ? notice.state() + " " : "")
             + (label == null ? notice.party() : label)
-            + " %s %s-%s".formatted(notice.reference(), floor, ceiling)
+            + " %s %s"
+                .formatted(
+                    notice.reference(), floor.equals(ceiling) ? floor : floor + "-" + ceiling)
             + (volume == null ? " (approximate)" : "");
     return new MapFeature(
         "flight-" + notice.entity() + "-" + (volume == null ? "area" : volume.item()),

@@ -68,13 +68,14 @@ public final class PlaceText {
    * datum and as text.
    */
   public static FlightViews.Band describeBand(HeightBand heights) {
+    String floor = formatHeight(heights.datum(), heights.floor());
     return new FlightViews.Band(
         heights.datum(),
         heights.floor(),
         heights.ceiling(),
-        formatHeight(heights.datum(), heights.floor())
-            + "–"
-            + formatHeight(heights.datum(), heights.ceiling()));
+        heights.ceiling() - heights.floor() == 1
+            ? floor
+            : floor + "–" + formatHeight(heights.datum(), heights.ceiling()));
   }
 
   private static String formatHeight(Datum datum, long height) {

@@ -10,6 +10,8 @@ import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedRoute;
 import hotline.airspace.typed.TypedSpeed;
+import hotline.api.input.SortieText.Item;
+import hotline.api.input.SortieText.Row;
 import hotline.api.request.NoticeRequest;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -18,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * text that the node would refuse.
  */
 public final class RouteReader {
+  private static final Pattern BRACKETS = Pattern.compile("\\[[^\\[\\]]*]");
+
   private final InputReader input;
   private final BandReader bands;
 
@@ -37,6 +43,40 @@ public final class RouteReader {
 
   /** The times of a route, and the ground speed that they imply. */
   public record Schedule(Instant departure, Instant arrival, long knots) {}
+
+  /**
+   * Returns whether a route is written as a sortie. One whose brackets give only what concerns the
+   * whole flight, or an end in the air, takes its level and its speed from their own fields.
+   */
+  public static boolean hasLegs(List<String> points) {
+    return SortieText.isSortie(points)
+        && Typed.of(() -> SortieText.parse(points).rows())
+            .asOptional()
+            .map(RouteReader::describesLegs)
+            .orElse(true);
+  }
+
+  private static boolean describesLegs(List<Row> rows) {
+    return IntStream.range(0, rows.size())
+        .anyMatch(i -> {
+          boolean isEnd = (i == 0) != (i == rows.size() - 1);
+          return !(isEnd ? rows.get(i).without(Item.AIRBORNE) : rows.get(i)).items().isEmpty();
+        });
+  }
+
+  /** Returns a route without its brackets, for which {@link #hasLegs} must be false. */
+  public static NoticeRequest.Route withoutBrackets(NoticeRequest.Route route) {
+    return new NoticeRequest.Route(
+        route.points().stream()
+            .map(each -> BRACKETS.matcher(each).replaceAll(" ").strip())
+            .toList(),
+        route.level(),
+        route.floor(),
+        route.ceiling(),
+        route.start(),
+        route.end(),
+        route.speed());
+  }
 
   /** Returns whether the text in the form's "Where" field describes a route rather than an area. */
   public boolean isRoute(List<String> lines) {
@@ -75,7 +115,7 @@ public final class RouteReader {
   }
 
   /** Returns the band of heights over one part of a route that has no exact level. */
-  public BandReader.Reading readBand(NoticeRequest.Route request, Footprint part) {
+  private BandReader.Reading readBand(NoticeRequest.Route request, Footprint part) {
     return singleLevel(request)
         .flatMap(level -> bands.readLevel(level, part))
         .orElseGet(() ->
@@ -83,11 +123,6 @@ public final class RouteReader {
                 Objects.requireNonNull(request.floor()),
                 Objects.requireNonNull(request.ceiling()),
                 part));
-  }
-
-  /** Returns the level of a route for which {@link #hasExactLevel} is true. */
-  public TypedHeight.Height parseLevel(NoticeRequest.Route request) {
-    return input.height(singleLevel(request).orElseThrow());
   }
 
   private static Optional<String> singleLevel(NoticeRequest.Route request) {
@@ -106,7 +141,7 @@ public final class RouteReader {
    */
   public Sentence describeLevels(NoticeRequest.Route request) {
     if (hasExactLevel(request)) {
-      TypedHeight.Height level = parseLevel(request);
+      TypedHeight.Height level = input.height(singleLevel(request).orElseThrow());
       return Sentence.verbatim(FieldReader.formatLevel(level.datum(), level.value()));
     }
     // Invalid points are reported on their own field. The heights are then only validated.

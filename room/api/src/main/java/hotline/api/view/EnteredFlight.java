@@ -1,5 +1,6 @@
 package hotline.api.view;
 
+import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param speed the ground speed as it was entered; null if none was
  * @param knots the ground speed that the route's length and times imply; 0 for an area or a sortie
  * @param sortie the legs of a sortie; null for any other flight
+ * @param tolerances what the pilot must keep to; empty for an area, and for a route that a release
+ *     up to 0.11.0 has stored without legs
  */
 public record EnteredFlight(
     String where,
@@ -33,7 +36,22 @@ public record EnteredFlight(
     Instant end,
     @Nullable String speed,
     long knots,
-    @Nullable EnteredSortie sortie) {
+    @Nullable EnteredSortie sortie,
+    Sentence tolerances) {
+  /** Creates a flight without tolerances. */
+  public EnteredFlight(
+      String where,
+      boolean isNamed,
+      List<Long> routeLatLng,
+      List<String> levels,
+      Instant start,
+      Instant end,
+      @Nullable String speed,
+      long knots,
+      @Nullable EnteredSortie sortie) {
+    this(where, isNamed, routeLatLng, levels, start, end, speed, knots, sortie, Sentence.EMPTY);
+  }
+
   public boolean isRoute() {
     return !routeLatLng.isEmpty();
   }

@@ -80,6 +80,13 @@ public final class FlightViews {
       return ceiling == datum.most();
     }
 
+    /**
+     * Returns the ceiling or, if the band is one unit high and so declares one level, its floor.
+     */
+    public long highest() {
+      return ceiling - floor == 1 ? floor : ceiling;
+    }
+
     /** Converts a height in this band's unit to feet above its datum. */
     public double toFeet(long height) {
       return datum.isInFeet() ? height : height * 10.0 / Datum.TENTHS_OF_MM_PER_FOOT;

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -102,14 +103,19 @@ record FlightShape(
   static FlightShape of(
       PageContext page, FlightViews.Notice flight, MapDetail detail, @Nullable String track) {
     boolean isWhole = detail.isSelected(flight) || detail.includesRouteOf(flight);
-    List<VolumeShape> volumes =
-        flight.flownVolumes().stream()
-            .filter(volume -> isWhole || detail.overlaps(volume.start(), volume.end()))
-            .map(volume -> toVolumeShape(volume, detail.isSelected(flight)))
+    List<FlightViews.Volume> all = flight.flownVolumes();
+    List<Integer> shown =
+        IntStream.range(0, all.size())
+            .filter(i -> isWhole || detail.overlaps(all.get(i).start(), all.get(i).end()))
+            .boxed()
             .toList();
-    // Reading how a flight was entered takes a query, so it is done only for those with a label.
-    boolean isLabelled =
-        isWhole || volumes.stream().anyMatch(volume -> !volume.outline().isEmpty());
+    List<List<MapPath.Waypoint>> lines = shown.isEmpty() ? List.of() : MapPath.waypoints(all);
+    List<VolumeShape> volumes =
+        shown.stream()
+            .map(i -> toVolumeShape(all.get(i), lines.get(i), detail.isSelected(flight)))
+            .toList();
+    // Reading how a flight was entered takes a query, which the points of a path make unnecessary.
+    boolean isLabelled = isWhole || shown.stream().anyMatch(i -> all.get(i).path() == null);
     FlightText text =
         isLabelled
             ? FlightText.of(page, flight)
@@ -158,8 +164,8 @@ record FlightShape(
         page.noticeUrl(flight.entity()));
   }
 
-  private static VolumeShape toVolumeShape(FlightViews.Volume volume, boolean withOutline) {
-    List<MapPath.Waypoint> path = MapPath.waypoints(volume);
+  private static VolumeShape toVolumeShape(
+      FlightViews.Volume volume, List<MapPath.Waypoint> path, boolean withOutline) {
     return new VolumeShape(
         volume.start().toEpochMilli(),
         volume.end().toEpochMilli(),

@@ -64,7 +64,7 @@ final class MapFigure {
   void addFlight(FlightViews.Notice flight) {
     List<List<Long>> cells = Outlines.coarseOutlines(flight);
     List<List<Long>> rings = Outlines.exactOutlines(flight);
-    List<List<Long>> lines = flight.flownVolumes().stream().map(MapPath::latLng).toList();
+    List<List<Long>> lines = MapPath.latLng(flight.flownVolumes());
     add(flight, true, "cells", true, cells, List.of());
     add(flight, cells.isEmpty(), "selected", false, rings, lines);
   }
@@ -129,7 +129,7 @@ final class MapFigure {
             "selected",
             false,
             Outlines.of(route).stream().map(MapFigure::toUnits).toList(),
-            route.stream().map(MapPath::latLng).map(MapFigure::toUnits).toList()));
+            MapPath.latLng(route).stream().map(MapFigure::toUnits).toList()));
   }
 
   /** Adds the coarse cells of a flight without a label. */

@@ -2,12 +2,14 @@ package hotline.console.map;
 
 import hotline.api.input.DeclaredPath;
 import hotline.api.view.FlightViews;
+import hotline.console.present.CentreLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Thins the {@linkplain DeclaredPath path of a volume} to the points that the map needs. */
+/** Thins the {@linkplain CentreLines centre lines of volumes} to the points that the map needs. */
 final class MapPath {
   /** An aircraft that turns at 3° a second stays within a mile of a chord of this duration. */
   private static final long WAYPOINT_INTERVAL_MIN_MS = 20_000;
@@ -18,19 +20,19 @@ final class MapPath {
    * A point of a path.
    *
    * @param at the time, in milliseconds since 1970
-   * @param feet the pressure altitude; null if the path uses another datum
+   * @param feet the pressure altitude; null for another datum, and for a band
    */
   record Waypoint(long at, long lat, long lng, @Nullable Integer feet) {}
 
-  /** Returns the thinned path as alternating latitudes and longitudes. */
-  static List<Long> latLng(FlightViews.Volume volume) {
-    return toLatLng(waypoints(volume).stream());
+  /** Returns the thinned line of each volume as alternating latitudes and longitudes. */
+  static List<List<Long>> latLng(List<FlightViews.Volume> volumes) {
+    return waypoints(volumes).stream().map(line -> toLatLng(line.stream())).toList();
   }
 
-  /** Returns the path of one of this party's flights, or an empty list if it includes an area. */
+  /** Returns the line of one of this party's flights, or an empty list if it includes an area. */
   static List<Long> centreLine(FlightViews.Notice notice) {
-    List<List<Waypoint>> pieces = notice.flownVolumes().stream().map(MapPath::waypoints).toList();
-    return !notice.own() || pieces.stream().anyMatch(List::isEmpty)
+    List<List<Waypoint>> pieces = notice.own() ? waypoints(notice.flownVolumes()) : List.of();
+    return pieces.stream().anyMatch(List::isEmpty)
         ? List.of()
         : toLatLng(pieces.stream().flatMap(List::stream).distinct());
   }
@@ -39,9 +41,18 @@ final class MapPath {
     return points.flatMap(point -> Stream.of(point.lat(), point.lng())).toList();
   }
 
-  /** Returns the thinned path, including both ends, or an empty list if the volume has no path. */
-  static List<Waypoint> waypoints(FlightViews.Volume volume) {
-    List<DeclaredPath.Point> points = DeclaredPath.of(volume);
+  /** Returns the thinned line of each volume, including both ends. It is empty for an area. */
+  static List<List<Waypoint>> waypoints(List<FlightViews.Volume> volumes) {
+    List<List<DeclaredPath.Point>> lines = CentreLines.of(volumes);
+    return IntStream.range(0, volumes.size())
+        .mapToObj(i -> thin(volumes.get(i), lines.get(i)))
+        .toList();
+  }
+
+  private static List<Waypoint> thin(FlightViews.Volume volume, List<DeclaredPath.Point> points) {
+    FlightViews.Band band = volume.band();
+    boolean hasLevel =
+        band.atStandardPressure() && (volume.path() != null || band.floor() == band.highest());
     List<Waypoint> waypoints = new ArrayList<>();
     for (int i = 0; i < points.size(); i++) {
       DeclaredPath.Point point = points.get(i);
@@ -49,8 +60,7 @@ final class MapPath {
       if (waypoints.isEmpty()
           || i == points.size() - 1
           || at - waypoints.getLast().at() >= WAYPOINT_INTERVAL_MIN_MS) {
-        Integer feet =
-            volume.band().atStandardPressure() ? Integer.valueOf((int) point.feet()) : null;
+        Integer feet = hasLevel ? Integer.valueOf((int) point.feet()) : null;
         waypoints.add(new Waypoint(at, point.latNanodegrees(), point.lngNanodegrees(), feet));
       }
     }

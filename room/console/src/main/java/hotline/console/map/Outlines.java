@@ -89,6 +89,15 @@ public final class Outlines {
         .toList();
   }
 
+  /** Works like {@link #of(List)}, but reduces each piece of a route to its centre line. */
+  public static List<List<Long>> ofAreasAndLines(List<FlightViews.Volume> volumes) {
+    List<List<Long>> lines = MapPath.latLng(volumes);
+    List<List<Long>> outlines = of(volumes);
+    return IntStream.range(0, volumes.size())
+        .mapToObj(i -> (lines.get(i).isEmpty() ? outlines : lines).get(i))
+        .toList();
+  }
+
   /** Returns the outline of a keep-out or, for a corridor, its centre line. */
   public static List<Long> of(KeepOutViews.KeepOutArea area) {
     return area.shape() == KeepOutViews.KeepOutShape.CORRIDOR

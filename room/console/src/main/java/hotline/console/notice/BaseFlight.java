@@ -2,6 +2,7 @@ package hotline.console.notice;
 
 import hotline.api.input.FieldReader;
 import hotline.api.input.FlightParts;
+import hotline.api.input.RouteReader;
 import hotline.api.page.Pages;
 import hotline.api.query.LineApi;
 import hotline.api.request.InForm;
@@ -75,6 +76,11 @@ final class BaseFlight {
 
   boolean isBroad() {
     return isBroad;
+  }
+
+  /** Returns what the pilot must keep to, or an empty sentence if that is not known. */
+  Sentence tolerances() {
+    return entered == null ? Sentence.EMPTY : entered.tolerances();
   }
 
   Instant start() {
@@ -166,7 +172,7 @@ final class BaseFlight {
     boolean hasSpeed = !Objects.requireNonNull(fields.get("speed")).getFirst().isBlank();
     String when = form.formField("when");
     TypedRange times = TypedRange.splitTimes(when);
-    if (SortieRows.isSortie(Objects.requireNonNull(fields.get("where")).getFirst())) {
+    if (RouteReader.hasLegs(Objects.requireNonNull(fields.get("where")))) {
       fields.put("when", List.of(isChanged(form, "when") ? when : entered.start().toString()));
     } else if (!isChanged(form, "when")) {
       boolean arrivalFollows = hasSpeed && (isChanged(form, "speed") || isChanged(form, "where"));

@@ -129,6 +129,15 @@ public final class NoticeForm {
       notes.notesByField().keySet().removeIf(name -> suggested.isEmpty() || !name.equals("where"));
     }
     parameters.put("notes", notes);
+    parameters.put(
+        "unstated",
+        IfRecordOpen.queryOrEmpty(() ->
+                Optional.of(
+                    context
+                        .api()
+                        .notices()
+                        .unstatedTolerances(amended == null ? null : amended.entity())))
+            .orElse(Map.of()));
     parameters.put("obstacles", obstacles);
     choice.ifPresent(each -> parameters.put("choice", each));
     if (shown.base != null && shown.base.consistsOfParts()) {
@@ -217,18 +226,31 @@ public final class NoticeForm {
    */
   private boolean isRoute() {
     return (base == null || !base.keepsVolumes(typedForm))
-        && (isSortie()
+        && (hasBrackets()
             || !form.formField("speed").isBlank()
             || api.fieldReader().routeReader().isRoute(locationLines()));
   }
 
   private boolean isSortie() {
+    return hasBrackets()
+        && (new SortieRows(form.form()).isPresent() || RouteReader.hasLegs(locationLines()));
+  }
+
+  private boolean hasBrackets() {
     return SortieRows.isSortie(form.formField("where"));
   }
 
+  private SortieFields sortieFields() {
+    return new SortieFields(
+        api,
+        new SortieRows(form.form()),
+        readRoute(),
+        isEnteredLater(),
+        base == null ? null : base.notice().entity());
+  }
+
   private Optional<EnteredFlight> validateSortie(FieldFeedback notes, Instant now) {
-    return new SortieFields(api, new SortieRows(form.form()), readRoute(), isEnteredLater())
-        .validate(notes, now);
+    return sortieFields().validate(notes, now);
   }
 
   private NoticeRequest.Route readRoute() {
@@ -307,9 +329,9 @@ public final class NoticeForm {
 
   private void validateRouteFields(FieldFeedback notes, Instant now) {
     RouteReader reader = api.fieldReader().routeReader();
-    NoticeRequest.Route route = readRoute();
+    NoticeRequest.Route route = RouteReader.withoutBrackets(readRoute());
     String speed = route.speed();
-    if (speed != null && !reader.isRoute(locationLines())) {
+    if (speed != null && !reader.isRoute(TypedText.nonBlankLines(route.points().getFirst()))) {
       notes.addError("speed", Sentence.of("notice.form.speed-without-route"));
       return;
     }
@@ -331,6 +353,9 @@ public final class NoticeForm {
           });
     }
     notes.recordParsedValue("levels", () -> reader.describeLevels(route));
+    if (hasBrackets() && !notes.hasErrors()) {
+      var _ = notes.parseOrRecordError("where", () -> sortieFields().describePlainRoute(true));
+    }
   }
 
   private TypedRange readTimeRange() {
@@ -352,10 +377,33 @@ public final class NoticeForm {
         Duration.between(start, end));
   }
 
+  /** Returns what the pilot of a plain route must keep to, once it has a level and a speed. */
+  private Optional<Sentence> describePlainRoute(FieldFeedback notes) {
+    if (isSortie()) {
+      return Optional.empty();
+    }
+    if (!isRoute()) {
+      return Optional.ofNullable(base)
+          .filter(it -> it.keepsVolumes(typedForm))
+          .map(BaseFlight::tolerances)
+          .filter(it -> !it.isEmpty());
+    }
+    boolean hasTimes =
+        Optional.ofNullable(notes.notesByField().get("when"))
+            .filter(it -> !it.isError())
+            .isPresent();
+    return new FieldFeedback()
+        .parseOrRecordError("where", () -> sortieFields().describePlainRoute(hasTimes))
+        .filter(it -> !it.isEmpty());
+  }
+
   /** Returns the shape to draw on the map: the outline of an area, or the line of a route. */
   private List<Long> mapShapeLatLng() {
     if (isRoute()) {
-      return api.fieldReader().routeReader().parseCentreLine(readRoute()).latLng();
+      return api.fieldReader()
+          .routeReader()
+          .parseCentreLine(RouteReader.withoutBrackets(readRoute()))
+          .latLng();
     }
     FieldReader.Area area = api.fieldReader().parseArea(locationLines());
     return Outlines.toPolygon(area.latLng(), area.radiusMm());
@@ -382,6 +430,7 @@ public final class NoticeForm {
         new HashMap<>(Map.of("page", page, "isRoute", isRoute() || isSortie()));
     Optional<EnteredFlight> sortie =
         isSortie() ? validateSortie(new FieldFeedback(), page.now()) : Optional.empty();
+    describePlainRoute(notes).ifPresent(each -> parameters.put("tolerances", each));
     sortie.map(EnteredFlight::sortie).ifPresent(legs -> parameters.put("sortie", legs));
     sortie
         .map(EnteredFlight::routeLatLng)

@@ -103,9 +103,12 @@ public final class ObstacleForm {
   /** Returns the outlines of obstacles as JSON, for {@code draw.js}. */
   public static String outlinesOf(List<FlightObstacle> obstacles) {
     return obstacles.stream()
-        .flatMap(each -> each.volumes().stream())
+        .flatMap(each ->
+            (each.keepOut()
+                    ? Outlines.of(each.volumes())
+                    : Outlines.ofAreasAndLines(each.volumes()))
+                .stream())
         .limit(200)
-        .map(each -> Outlines.toPolygon(each.outlineLatLngNanodegrees(), each.radiusMm()))
         .toList()
         .toString();
   }

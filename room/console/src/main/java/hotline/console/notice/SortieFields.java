@@ -1,6 +1,7 @@
 package hotline.console.notice;
 
 import hotline.api.input.SortieText;
+import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
 import hotline.api.request.InForm;
 import hotline.api.request.NoticeRequest;
@@ -14,10 +15,40 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-/** Reads back the fields of a flight form that describes a sortie, as rows or in the notation. */
+/**
+ * Reads back the fields of a flight form that describes a sortie, as rows or in the notation, and
+ * what the node assumes for a plain route.
+ *
+ * @param amended the flight that the form amends, or null
+ */
 record SortieFields(
-    LineApi api, SortieRows rows, NoticeRequest.Route route, boolean isEnteredLater) {
+    LineApi api,
+    SortieRows rows,
+    NoticeRequest.Route route,
+    boolean isEnteredLater,
+    @Nullable String amended) {
+  /**
+   * Says what the pilot of a plain route must keep to, including any take-off and landing. The
+   * sentence is empty while the record is closed.
+   *
+   * @throws IllegalArgumentException if the route is invalid
+   */
+  Sentence describePlainRoute(boolean hasTimes) {
+    return IfRecordOpen.queryOrEmpty(() -> Optional.of(read(hasTimes)))
+        .map(flight -> {
+          EnteredSortie sortie = Objects.requireNonNull(flight.sortie());
+          boolean staysAirborne = sortie.legs().stream().allMatch(EnteredSortie.Leg::isAirborne);
+          return staysAirborne || !hasTimes ? flight.tolerances() : sortie.readBack();
+        })
+        .orElse(Sentence.EMPTY);
+  }
+
+  private EnteredFlight read(boolean hasStart) {
+    return api.notices().readSortie(hasStart ? route : startingNow(), isEnteredLater, amended);
+  }
+
   /** Records how each field is understood, or its error, and returns the sortie if it is valid. */
   Optional<EnteredFlight> validate(FieldFeedback notes, Instant now) {
     Optional<Instant> start =
@@ -28,11 +59,7 @@ record SortieFields(
                     .parseTime(
                         InForm.Quantity.START_TIME, FieldFeedback.requireFilled(route.start())));
     Optional<EnteredFlight> flight =
-        notes.parseOrRecordError(
-            "where",
-            () ->
-                api.notices()
-                    .readSortie(start.isPresent() ? route : startingNow(), isEnteredLater));
+        notes.parseOrRecordError("where", () -> read(start.isPresent()));
     if (flight.isEmpty()) {
       moveErrorToPlaces(notes);
     } else if (start.isPresent()) {

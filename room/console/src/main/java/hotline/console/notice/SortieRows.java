@@ -1,5 +1,6 @@
 package hotline.console.notice;
 
+import hotline.api.input.RouteReader;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
@@ -33,16 +34,17 @@ public record SortieRows(Map<String, List<String>> fields) {
       List.of(
           "rate", "descent", "width", "margin", "vertical", TAKE_OFF_ELEVATION, LANDING_ELEVATION);
 
-  /** A value for each optional field, which shows its unit. */
+  /** A value for each optional field without a fixed default, which shows its unit. */
   public static final Map<String, String> EXAMPLES =
-      Map.ofEntries(
-          Map.entry("rate", "2000 ft/min"),
-          Map.entry("descent", "900 ft/min"),
-          Map.entry("width", "6 NM"),
-          Map.entry("margin", "5 min"),
-          Map.entry("vertical", "500 ft"),
-          Map.entry(TAKE_OFF_ELEVATION, "1465 ft"),
-          Map.entry(LANDING_ELEVATION, "1465 ft"));
+      Map.of(
+          "rate",
+          "2000 ft/min",
+          "descent",
+          "900 ft/min",
+          TAKE_OFF_ELEVATION,
+          "1465 ft",
+          LANDING_ELEVATION,
+          "1465 ft");
 
   private static final Map<String, Item> OPTIONS =
       Map.of(
@@ -81,11 +83,16 @@ public record SortieRows(Map<String, List<String>> fields) {
     return Math.min(SortieText.ROWS_MAX, (filled.isEmpty() ? 0 : filled.getLast()) + SPARE_ROWS);
   }
 
-  /** Returns whether an optional field is filled in, and must therefore be visible. */
-  public boolean hasOptionalValues() {
+  /** Returns the tolerance that applies if an optional field is empty, or an empty string. */
+  public static String defaultOf(String name, Map<Item, String> unstated) {
+    return OPTIONS.containsKey(name) ? unstated.getOrDefault(OPTIONS.get(name), "") : "";
+  }
+
+  /** Returns whether an optional field makes a difference, and must therefore be visible. */
+  public boolean hasOptionalValues(Map<Item, String> unstated) {
     return Stream.concat(
             OPTIONAL_FIELDS.stream(), filledRows().stream().skip(1).map(row -> "speed-" + row))
-        .anyMatch(name -> !value(name).isEmpty());
+        .anyMatch(name -> !value(name).isEmpty() && !value(name).equals(defaultOf(name, unstated)));
   }
 
   /** Returns the numbers of the rows that are not empty, from 1. */
@@ -172,7 +179,7 @@ public record SortieRows(Map<String, List<String>> fields) {
             ROW_FIELD.matcher(name).matches()
                 || OPTIONAL_FIELDS.contains(name)
                 || name.equals(ONE_BAND));
-    if (isSortie(where) && value("levels").isEmpty()) {
+    if (RouteReader.hasLegs(List.of(where)) && value("levels").isEmpty()) {
       parse(where)
           .filter(sortie -> !sortie.usesDct())
           .ifPresent(sortie -> {

@@ -34,10 +34,10 @@ final class FlightPlace {
   /** Describes one or more exact volumes. */
   static Sentence ofVolumes(
       BiFunction<Long, Long, Sentence> describe, List<FlightViews.Volume> volumes) {
-    List<FlightViews.Volume> withPath = volumes.stream().filter(it -> it.path() != null).toList();
-    if (!withPath.isEmpty()) {
-      DeclaredPath.Point from = DeclaredPath.of(withPath.getFirst()).getFirst();
-      DeclaredPath.Point to = DeclaredPath.of(withPath.getLast()).getLast();
+    List<DeclaredPath.Point> line = CentreLines.of(volumes).stream().flatMap(List::stream).toList();
+    if (!line.isEmpty()) {
+      DeclaredPath.Point from = line.getFirst();
+      DeclaredPath.Point to = line.getLast();
       return fromTo(
           describe.apply(from.latNanodegrees(), from.lngNanodegrees()),
           describe.apply(to.latNanodegrees(), to.lngNanodegrees()));

@@ -2,7 +2,6 @@ package hotline.console.present;
 
 import hotline.alarms.TitleNames;
 import hotline.api.input.DeclaredPath;
-import hotline.api.input.FlightParts;
 import hotline.api.input.PlaceNames;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.view.EnteredFlight;
@@ -21,6 +20,8 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,7 +228,7 @@ public final class FlightText {
           : LevelText.flyable(notice.band());
     }
     long floor = volumes.stream().mapToLong(each -> each.band().floor()).min().orElseThrow();
-    long ceiling = volumes.stream().mapToLong(each -> each.band().ceiling()).max().orElseThrow();
+    long ceiling = volumes.stream().mapToLong(each -> each.band().highest()).max().orElseThrow();
     return pathLevels(volumes, 0)
         .orElseGet(
             () -> LevelText.flyable(new FlightViews.Band(first.datum(), floor, ceiling, "")));
@@ -238,7 +239,7 @@ public final class FlightText {
     if (entered != null) {
       return entered.start();
     }
-    return knowsAllVolumes() ? new FlightParts(ownVolumes()).start() : notice.start();
+    return knowsAllVolumes() ? startOf(ownVolumes()) : notice.start();
   }
 
   /** Returns the arrival, or the end of the activity in an area. */
@@ -250,9 +251,22 @@ public final class FlightText {
   }
 
   private static Optional<Instant> endOf(List<FlightViews.Volume> volumes) {
-    return volumes.stream()
-        .map(each -> each.path() == null ? each.end() : DeclaredPath.of(each).getLast().at())
-        .max(Comparator.naturalOrder());
+    return timesOf(volumes).max(Comparator.naturalOrder());
+  }
+
+  private static Instant startOf(List<FlightViews.Volume> volumes) {
+    return timesOf(volumes).min(Comparator.naturalOrder()).orElseThrow();
+  }
+
+  /** Returns the planned times of the volumes that have a centre line, and the limits of others. */
+  private static Stream<Instant> timesOf(List<FlightViews.Volume> volumes) {
+    List<List<DeclaredPath.Point>> lines = CentreLines.of(volumes);
+    return IntStream.range(0, volumes.size())
+        .boxed()
+        .flatMap(i ->
+            lines.get(i).isEmpty()
+                ? Stream.of(volumes.get(i).start(), volumes.get(i).end())
+                : lines.get(i).stream().map(DeclaredPath.Point::at));
   }
 
   /** Renders the period, as in {@code 14:20–14:50Z}. */
@@ -265,6 +279,14 @@ public final class FlightText {
     return entered()
         .filter(flight -> flight.isRoute() && flight.sortie() == null)
         .map(route -> route.speed() != null ? route.speed() : route.knots() + " kt");
+  }
+
+  /** Returns what the pilot of a plain route must keep to. A sortie has that below its legs. */
+  public Optional<Sentence> tolerances() {
+    return entered()
+        .filter(it -> it.sortie() == null)
+        .map(EnteredFlight::tolerances)
+        .filter(it -> !it.isEmpty());
   }
 
   /** Renders the reported state, such as "declared" or "flying". */
@@ -287,8 +309,7 @@ public final class FlightText {
     return Html.concat(
         page.localise(FlightPlace.ofVolumes(namesOn(page)::describePosition, volumes)),
         Html.text(" · "),
-        Format.periodHtml(
-            new FlightParts(volumes).start(), endOf(volumes).orElseThrow(), page.now()));
+        Format.periodHtml(startOf(volumes), endOf(volumes).orElseThrow(), page.now()));
   }
 
   private static PlaceNames namesOn(PageContext page) {

@@ -33,7 +33,7 @@ public final class LevelText {
     String ceiling =
         band.hasNoCeiling()
             ? "UNL"
-            : pressureLevel(Math.max(0, Math.ceilDiv(band.ceiling(), FEET_PER_FLIGHT_LEVEL)));
+            : pressureLevel(Math.max(0, Math.ceilDiv(band.highest(), FEET_PER_FLIGHT_LEVEL)));
     return range(floor, ceiling);
   }
 

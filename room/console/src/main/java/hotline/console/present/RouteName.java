@@ -1,7 +1,6 @@
 package hotline.console.present;
 
 import com.google.common.geometry.S2LatLng;
-import hotline.api.input.DeclaredPath;
 import hotline.api.input.PlaceNames;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
@@ -54,9 +53,8 @@ public final class RouteName {
   /** Names one or more exact volumes. */
   public static Sentence ofVolumes(PageContext page, List<FlightViews.Volume> volumes) {
     List<Long> path =
-        volumes.stream()
-            .filter(volume -> volume.path() != null)
-            .flatMap(volume -> DeclaredPath.of(volume).stream())
+        CentreLines.of(volumes).stream()
+            .flatMap(List::stream)
             .flatMap(point -> List.of(point.latNanodegrees(), point.lngNanodegrees()).stream())
             .toList();
     if (!path.isEmpty()) {

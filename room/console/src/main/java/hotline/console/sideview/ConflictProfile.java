@@ -4,6 +4,7 @@ import hotline.api.input.DeclaredPath;
 import hotline.api.view.FlightMoves.SuggestedMove;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.api.view.FlightViews.Notice;
+import hotline.api.view.FlightViews.Volume;
 import hotline.api.view.NoticeStatus;
 import hotline.api.view.PlanViews;
 import hotline.console.conflict.ConflictText;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Draws and describes the two flights of a conflict, and the moves of this party's flight. */
@@ -82,19 +84,22 @@ public record ConflictProfile(PageContext page, Conflict conflict, Notice own, N
       return page.text("side.move", PlanViews.describeMove(move.feet(), move.seconds()));
     }
     List<Double> levels =
-        own.flownVolumes().stream().allMatch(volume -> volume.path() != null)
-            ? own.flownVolumes().stream()
-                .flatMap(volume -> DeclaredPath.of(volume).stream())
-                .map(DeclaredPath.Point::feet)
-                .distinct()
-                .limit(2)
-                .toList()
-            : List.of();
+        own.flownVolumes().stream()
+            .flatMap(ConflictProfile::heightsOf)
+            .distinct()
+            .limit(2)
+            .toList();
     if (levels.size() == 1 && own.band().atStandardPressure()) {
       String level = SideChart.formatLevel(levels.getFirst() + move.feet(), true);
       return page.text(move.feet() < 0 ? "side.descend-to" : "side.climb-to", level);
     }
     return page.text("side.move", PlanViews.describeMove(move.feet(), 0));
+  }
+
+  private static Stream<Double> heightsOf(Volume volume) {
+    return volume.path() == null
+        ? Stream.of(volume.band().floor(), volume.band().highest()).map(volume.band()::toFeet)
+        : DeclaredPath.of(volume).stream().map(DeclaredPath.Point::feet);
   }
 
   /** Returns the text equivalent of the chart. */

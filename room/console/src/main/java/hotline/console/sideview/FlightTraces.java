@@ -50,7 +50,23 @@ record FlightTraces(PageContext page, Instant start, Instant end) {
         addMerging(blocks, block);
       }
     }
+    // A block at one level has no height on the chart.
+    for (Block each : blocks) {
+      if (hasOneLevel(each)) {
+        lines.add(
+            List.of(
+                new Sample(each.start(), each.floorFeet()),
+                new Sample(each.end(), each.floorFeet())));
+      }
+    }
+    if (!move.equals(NO_MOVE)) {
+      blocks.removeIf(FlightTraces::hasOneLevel);
+    }
     return new Trace(style + " " + page.partyStyleCode(flight.party()), label, blocks, lines);
+  }
+
+  private static boolean hasOneLevel(Block block) {
+    return block.ceilingFeet() - block.floorFeet() <= 1;
   }
 
   /** Joins consecutive blocks at the same levels, so that a route is drawn as one band. */

@@ -57,7 +57,7 @@ class MapPositionsTest {
     var volume =
         new FlightViews.Volume(
             0, List.of(), null, Samples.bandInFeet(0, 100), Samples.NOW, Samples.NOW, lines);
-    assertThat(MapPath.waypoints(volume))
+    assertThat(MapPath.waypoints(List.of(volume)).getFirst())
         .containsExactly(
             new MapPath.Waypoint(0, -500_000_000L, -179_250_000_000L, 31_000),
             new MapPath.Waypoint(20_000, -500_000_000L, -179_250_000_000L, 31_000),

@@ -94,27 +94,9 @@ public final class FlightReader {
     }
   }
 
-  /**
-   * Returns the tolerances of a route that does not state its own. An amended route keeps those
-   * that it has, and a new one, or one that replaces an area, gets those of the party.
-   */
   private Tolerances defaultsFor(@Nullable Notice amended) throws IOException {
-    Tolerances defaults = context.config().tolerances();
-    if (amended == null) {
-      return defaults;
-    }
-    FlownRoute stored = store.ownAirspace(amended.versionRef()).flown();
-    if (stored.sortie() != null) {
-      return SortieTolerances.keptBy(stored.sortie(), defaults);
-    }
-    boolean isRoute =
-        stored.volumes().stream().anyMatch(each -> each.path() != null)
-            || store
-                .enteredFlights()
-                .findRequest(amended.versionRef())
-                .map(NoticeRequest.Declare::route)
-                .isPresent();
-    return isRoute ? Tolerances.NONE : defaults;
+    return SortieTolerances.unstated(
+        amended == null ? null : amended.versionRef(), store, context.config().tolerances());
   }
 
   /**

@@ -18,6 +18,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
+import hotline.flight.Tolerances;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
@@ -103,13 +104,27 @@ public final class EnteredFlightViews {
     return cached.flight();
   }
 
-  /** Reads a route as its declaration would, or throws {@link BadInput}. */
-  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+  /** Reads a route as its declaration or an amendment would, or throws {@link BadInput}. */
+  public EnteredFlight readSortie(
+      NoticeRequest.Route route, boolean isEnteredLater, @Nullable NoticeRef amended) {
     Terms terms = context.terms().orElseThrow(() -> new BadInput("import.no-terms"));
     BandReader bands = context.bandReader();
     VolumeParser.ParsedFlight parsed =
-        VolumeParser.parseRoute(route, isEnteredLater, bands, terms, context.config().tolerances());
+        VolumeParser.parseRoute(route, isEnteredLater, bands, terms, unstated(amended));
     return SortieViews.describe(parsed.sortie(), parsed.readBack(), bands.input());
+  }
+
+  /** Returns the tolerances that a route gets unless it states its own, as they are typed. */
+  public Map<SortieText.Item, String> unstatedTolerances(@Nullable NoticeRef amended) {
+    return SortieTolerances.write(unstated(amended));
+  }
+
+  private Tolerances unstated(@Nullable NoticeRef amended) {
+    try {
+      return SortieTolerances.unstated(amended, store, context.config().tolerances());
+    } catch (IOException e) {
+      throw new BadInput("notice.disk", String.valueOf(e.getMessage()));
+    }
   }
 
   private Optional<EnteredFlight> load(NoticeRef notice, long localShiftUs, Terms terms)
@@ -123,10 +138,14 @@ public final class EnteredFlightViews {
       InputReader input = context.inputReader();
       EnteredFlight legs =
           SortieViews.describe(sortie, SortieReader.describe(sortie, false), input);
+      // A place can become an airfield later, and only the notation then keeps an end in the air.
+      boolean hasMarkedEnd =
+          SortieText.parse(List.of(legs.where())).rows().stream()
+              .anyMatch(row -> row.find(SortieText.Item.AIRBORNE).isPresent());
       return Optional.of(
           findTypedRoute(notice)
-              .filter(typed ->
-                  PlainRoutes.isLevelThroughout(sortie) && PlainRoutes.isPlain(typed, input))
+              .filter(_ -> PlainRoutes.isLevelThroughout(sortie) && !hasMarkedEnd)
+              .filter(typed -> PlainRoutes.isPlain(typed, input))
               .map(typed -> asPlainRoute(legs, typed, input))
               .orElse(legs));
     }
@@ -190,7 +209,8 @@ public final class EnteredFlightViews {
         legs.end(),
         blankToNull(typed.speed()),
         Math.round(route.groundSpeedKnots(times)),
-        null);
+        null,
+        legs.tolerances());
   }
 
   /** Returns whether an amendment only restated the volumes, as one of the call sign does. */

@@ -24,35 +24,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Reads a route without brackets, which has one level or band and one speed, as a sortie. */
+/** Reads a route that has one level or band and one speed as a sortie. */
 final class PlainRoutes {
   /** How many hundredths of a knot on either side of the mean speed are tried for an arrival. */
   private static final int SPEED_STEPS = 50;
 
   private PlainRoutes() {}
 
-  /** Returns whether a route has no legs. Its brackets may belong to the title of a point. */
+  /** Returns whether a route has no brackets, except those in the title of a point. */
   static boolean isPlain(NoticeRequest.Route route, InputReader input) {
     return !SortieText.isSortie(route.points())
         || (input.points().stream().anyMatch(point -> point.getKey().contains("["))
             && Typed.of(() -> TypedRoute.read(route.points(), input)).asOptional().isPresent());
   }
 
-  /** Reads a route, or throws {@link BadInput}. */
+  /** Reads a route, whose brackets give no legs, or throws {@link BadInput}. */
   static VolumeParser.ParsedFlight read(
-      NoticeRequest.Route request,
+      NoticeRequest.Route typed,
       boolean isEnteredAfterFlight,
       BandReader bands,
       Terms terms,
       Tolerances defaults) {
     var reader = new RouteReader(bands);
+    boolean isPlain = isPlain(typed, bands.input());
+    NoticeRequest.Route request = isPlain ? typed : RouteReader.withoutBrackets(typed);
     TypedRoute route = TypedRoute.read(request.points(), bands.input());
     Sentence _ = reader.describeLevels(request);
     TimeInterval times = reader.parseTimes(route, request, isEnteredAfterFlight);
     boolean hasArrival = request.end() != null && !request.end().isBlank();
+    SortieText text = textOf(request, route, bands.input());
     var legs =
         new NoticeRequest.Route(
-            List.of(textOf(request, route, bands.input()).write()),
+            List.of((isPlain ? text : withItems(text, SortieText.parse(typed.points()))).write()),
             request.level(),
             request.floor(),
             request.ceiling(),
@@ -63,7 +66,9 @@ final class PlainRoutes {
         SortieReader.read(legs, (_, _) -> times, bands, terms, defaults);
     Sortie sortie = parsed.sortie();
     if (!isLevelThroughout(sortie)) {
-      return parsed;
+      return new VolumeParser.ParsedFlight(
+          parsed.route(),
+          Sentence.join(". ", List.of(reader.describeRoute(route), parsed.readBack())));
     }
     Sentence flight =
         Sentence.of(
@@ -95,6 +100,14 @@ final class PlainRoutes {
       rows.add(new Row(isOneEntry ? name : TypedPosition.write(route.points().get(i)), Map.of()));
     }
     return new SortieText(rows, Map.of(), usesDct);
+  }
+
+  /** Returns the entries of a route with the options and the ends that its brackets have given. */
+  private static SortieText withItems(SortieText route, SortieText typed) {
+    List<Row> rows = new ArrayList<>(route.rows());
+    rows.set(0, new Row(rows.getFirst().place(), typed.rows().getFirst().items()));
+    rows.add(new Row(rows.removeLast().place(), typed.rows().getLast().items()));
+    return new SortieText(rows, typed.options(), route.usesDct());
   }
 
   /** Returns the speed that best meets an arrival, although each leg takes whole seconds. */

@@ -3,9 +3,14 @@ package hotline.node.service.sortie;
 import hotline.airspace.typed.TypedDistance;
 import hotline.api.input.SortieText;
 import hotline.api.input.SortieText.Item;
+import hotline.api.request.NoticeRequest;
+import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.flight.Tolerances;
+import hotline.line.base.NoticeRef;
+import hotline.node.own.PrivateStore;
 import hotline.text.Sentence;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
@@ -13,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the tolerances in the text of a sortie.
@@ -51,6 +57,37 @@ public final class SortieTolerances {
       stated.putIfAbsent(Item.VERTICAL, all.verticalFeet() + " ft");
     }
     return stated;
+  }
+
+  /** Returns each tolerance as it is typed. */
+  static Map<Item, String> write(Tolerances all) {
+    return Map.of(
+        Item.WIDTH, TypedDistance.writeExactly(all.widthMm()),
+        Item.MARGIN, all.margin().write(),
+        Item.VERTICAL, all.verticalFeet() + " ft");
+  }
+
+  /**
+   * Returns the tolerances of a route that does not state its own. An amended route keeps those
+   * that it has, and a new one, or one that replaces an area, gets the party's defaults.
+   */
+  public static Tolerances unstated(
+      @Nullable NoticeRef amended, PrivateStore store, Tolerances defaults) throws IOException {
+    if (amended == null) {
+      return defaults;
+    }
+    FlownRoute stored = store.ownAirspace(amended).flown();
+    if (stored.sortie() != null) {
+      return keptBy(stored.sortie(), defaults);
+    }
+    boolean isRoute =
+        stored.volumes().stream().anyMatch(each -> each.path() != null)
+            || store
+                .enteredFlights()
+                .findRequest(amended)
+                .map(NoticeRequest.Declare::route)
+                .isPresent();
+    return isRoute ? Tolerances.NONE : defaults;
   }
 
   /**

@@ -15,6 +15,7 @@ import hotline.api.view.EnteredSortie.Span;
 import hotline.api.view.FlightViews;
 import hotline.flight.Heights;
 import hotline.flight.Sortie;
+import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
 import hotline.node.service.terms.TermsService;
@@ -22,15 +23,46 @@ import hotline.text.Sentence;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Describes a sortie in the terms in which it was entered, with its present levels and times. */
 public final class SortieViews {
   private SortieViews() {}
 
   public static EnteredFlight describe(Sortie sortie, Sentence readBack, InputReader input) {
+    return describe(sortie, SortieReader.textOf(sortie, input), readBack, input);
+  }
+
+  /**
+   * Returns a flight with a text that gives a copy the same tolerances, although the party's
+   * defaults may have changed. A flight of a release up to 0.11.0 had none, so its copy gets them.
+   */
+  public static EnteredFlight forCopy(
+      EnteredFlight entered, @Nullable Sortie sortie, Tolerances defaults, InputReader input) {
+    Tolerances own = sortie == null ? null : sortie.assumptions().tolerances();
+    if (sortie == null
+        || own == null
+        || own.equals(defaults)
+        || own.equals(defaults.withVerticalFeet(0))) {
+      return entered;
+    }
     SortieText text = SortieReader.textOf(sortie, input);
+    Map<Item, String> options =
+        new HashMap<>(SortieTolerances.write(SortieTolerances.keptBy(sortie, defaults)));
+    if (own.verticalFeet() == 0) {
+      options.remove(Item.VERTICAL);
+    }
+    options.putAll(text.options());
+    return describe(
+        sortie, new SortieText(text.rows(), options), SortieReader.describe(sortie, false), input);
+  }
+
+  private static EnteredFlight describe(
+      Sortie sortie, SortieText text, Sentence readBack, InputReader input) {
     List<Leg> legs = legsOf(sortie, text);
     List<Span> volumes =
         sortie.volumes().stream()
@@ -53,7 +85,8 @@ public final class SortieViews {
             sortie.assumptions().slowestFeetPerMinute(),
             sortie.rates().climbFeetPerMinute(),
             sortie.rates().descentFeetPerMinute(),
-            readBack));
+            readBack),
+        SortieTolerances.describe(sortie));
   }
 
   private static List<FlightViews.Volume> staysOf(Sortie sortie) {

@@ -13,7 +13,10 @@ import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.RefusalCodes;
+import hotline.api.input.RouteReader;
 import hotline.api.input.SortieText;
+import hotline.api.input.SortieText.Item;
+import hotline.api.input.SortieText.Row;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
@@ -96,14 +99,40 @@ public final class VolumeParser {
       Terms terms,
       Tolerances defaults) {
     InputReader input = bands.input();
-    return PlainRoutes.isPlain(route, input)
-        ? PlainRoutes.read(route, isEnteredAfterFlight, bands, terms, defaults)
-        : SortieReader.read(
-            route,
-            isEnteredAfterFlight ? input::pastInterval : input::interval,
-            bands,
-            terms,
-            defaults);
+    boolean hasLegs = RouteReader.hasLegs(route.points()) && !PlainRoutes.isPlain(route, input);
+    ParsedFlight parsed =
+        hasLegs
+            ? SortieReader.read(
+                route,
+                isEnteredAfterFlight ? input::pastInterval : input::interval,
+                bands,
+                terms,
+                defaults)
+            : PlainRoutes.read(route, isEnteredAfterFlight, bands, terms, defaults);
+    Sentence ends =
+        describeImpliedEnds(
+            hasLegs ? SortieText.parse(route.points()).rows() : List.of(), parsed.sortie());
+    return new ParsedFlight(
+        parsed.route(), ends.isEmpty() ? parsed.readBack() : ends.followedBy(parsed.readBack()));
+  }
+
+  /** Names the take-off and the landing that a route has only because its ends are airfields. */
+  private static Sentence describeImpliedEnds(List<Row> typed, Sortie sortie) {
+    boolean takesOff =
+        sortie.legs().getFirst().isOnGround()
+            && (typed.isEmpty() || typed.getFirst().find(Item.TAKE_OFF).isEmpty());
+    boolean lands =
+        sortie.legs().getLast().isOnGround()
+            && (typed.isEmpty() || typed.getLast().find(Item.LAND).isEmpty());
+    List<Row> built = SortieText.parse(List.of(sortie.text())).rows();
+    String first = built.getFirst().place();
+    String last = built.getLast().place();
+    if (takesOff) {
+      return lands
+          ? Sentence.of("sortie.ends.both", first, last)
+          : Sentence.of("sortie.ends.take-off", first);
+    }
+    return lands ? Sentence.of("sortie.ends.landing", last) : Sentence.EMPTY;
   }
 
   /**
