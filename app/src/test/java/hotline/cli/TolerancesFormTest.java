@@ -181,6 +181,7 @@ class TolerancesFormTest {
     assertThat(page("/notices/" + flight.entity() + "/amend"))
         .contains(USUAL, "placeholder=\"10 NM unless given\"", "value=\"take off\"")
         .doesNotContain("<details open");
+    assertThat(flight.volumes()).allMatch(each -> each.band().text().endsWith("FL200"));
   }
 
   @ParameterizedTest

@@ -73,7 +73,7 @@ public final class PlaceText {
         heights.datum(),
         heights.floor(),
         heights.ceiling(),
-        heights.ceiling() - heights.floor() == 1
+        heights.highest() == heights.floor()
             ? floor
             : floor + "–" + formatHeight(heights.datum(), heights.ceiling()));
   }

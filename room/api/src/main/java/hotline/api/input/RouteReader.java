@@ -78,6 +78,16 @@ public final class RouteReader {
         route.speed());
   }
 
+  /** Names the airfields at which a route takes off and lands without saying so, if any. */
+  public static Sentence describeImpliedEnds(@Nullable String takeOff, @Nullable String landing) {
+    if (takeOff == null) {
+      return landing == null ? Sentence.EMPTY : Sentence.of("sortie.ends.landing", landing);
+    }
+    return landing == null
+        ? Sentence.of("sortie.ends.take-off", takeOff)
+        : Sentence.of("sortie.ends.both", takeOff, landing);
+  }
+
   /** Returns whether the text in the form's "Where" field describes a route rather than an area. */
   public boolean isRoute(List<String> lines) {
     return TypedRoute.looksLikeRoute(lines, input);

@@ -1,5 +1,6 @@
 package hotline.console.notice;
 
+import hotline.api.input.RouteReader;
 import hotline.api.input.SortieText;
 import hotline.api.query.IfRecordOpen;
 import hotline.api.query.LineApi;
@@ -38,11 +39,17 @@ record SortieFields(
   Sentence describePlainRoute(boolean hasTimes) {
     return IfRecordOpen.queryOrEmpty(() -> Optional.of(read(hasTimes)))
         .map(flight -> {
-          EnteredSortie sortie = Objects.requireNonNull(flight.sortie());
-          boolean staysAirborne = sortie.legs().stream().allMatch(EnteredSortie.Leg::isAirborne);
-          return staysAirborne || !hasTimes ? flight.tolerances() : sortie.readBack();
+          List<EnteredSortie.Leg> legs = Objects.requireNonNull(flight.sortie()).legs();
+          Sentence ends =
+              RouteReader.describeImpliedEnds(
+                  airfieldOf(legs.getFirst()), airfieldOf(legs.getLast()));
+          return flight.tolerances().followedBy(ends);
         })
         .orElse(Sentence.EMPTY);
+  }
+
+  private static @Nullable String airfieldOf(EnteredSortie.Leg leg) {
+    return leg.isAirborne() ? null : leg.place();
   }
 
   private EnteredFlight read(boolean hasStart) {

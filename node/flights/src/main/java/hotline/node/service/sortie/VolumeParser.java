@@ -125,14 +125,8 @@ public final class VolumeParser {
         sortie.legs().getLast().isOnGround()
             && (typed.isEmpty() || typed.getLast().find(Item.LAND).isEmpty());
     List<Row> built = SortieText.parse(List.of(sortie.text())).rows();
-    String first = built.getFirst().place();
-    String last = built.getLast().place();
-    if (takesOff) {
-      return lands
-          ? Sentence.of("sortie.ends.both", first, last)
-          : Sentence.of("sortie.ends.take-off", first);
-    }
-    return lands ? Sentence.of("sortie.ends.landing", last) : Sentence.EMPTY;
+    return RouteReader.describeImpliedEnds(
+        takesOff ? built.getFirst().place() : null, lands ? built.getLast().place() : null);
   }
 
   /**
