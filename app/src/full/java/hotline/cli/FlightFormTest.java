@@ -148,7 +148,7 @@ class FlightFormTest {
       south
           .navigateTo("/notices/new")
           .fillField("label", "SWIFT5")
-          .fillField("where", "Zurich to 46.9 N 7.9 E to 46.24 N 6.11 E")
+          .fillField("where", "Zurich to 46.9 N 7.9 E to 46.24 N 6.11 E [airborne]")
           .fillField("levels", "FL470-490")
           .fillField("when", "+20")
           .fillField("speed", "420 kt")

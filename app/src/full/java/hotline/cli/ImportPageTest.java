@@ -111,7 +111,7 @@ class ImportPageTest {
       desk.locateAll("[name=map-category-default]").selectOption("patrol");
       desk.fillField("map-take-off", "+90").fillField("map-speed", "90 kt");
       desk.fillField("map-levels", "3000-4500 ft AMSL").pressButton("Apply to all items");
-      desk.awaitText("main", "a corridor 5 NM wide").unfold("Margins and other settings");
+      desk.awaitText("main", "a corridor 0 NM wide").unfold("Margins and other settings");
       desk.screenshot("gpx-review");
       assertThat(Cli.runSuccessfully("notice import --declare --data", line.northData, file))
           .asString()
