@@ -6,6 +6,7 @@ import hotline.airspace.typed.InputReader;
 import hotline.api.RefusedException;
 import hotline.api.Reply;
 import hotline.api.input.FieldReader;
+import hotline.api.input.SortieText;
 import hotline.api.query.FlightCheck;
 import hotline.api.query.Past;
 import hotline.api.query.PhraseReviewApi.Review;
@@ -45,6 +46,7 @@ import hotline.atlas.WorldGazetteer;
 import hotline.text.Sentence;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
@@ -240,8 +242,14 @@ public class FakeLine extends FakeDisputeFeatures {
   }
 
   @Override
-  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
-    throw new UnsupportedOperationException("only a node reads sorties");
+  public EnteredFlight readSortie(
+      NoticeRequest.Route route, boolean isEnteredLater, @Nullable String amended) {
+    throw new IllegalArgumentException("only a node reads sorties");
+  }
+
+  @Override
+  public Map<SortieText.Item, String> unstatedTolerances(@Nullable String amended) {
+    return Map.of();
   }
 
   @Override

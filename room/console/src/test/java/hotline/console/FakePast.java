@@ -1,5 +1,6 @@
 package hotline.console;
 
+import hotline.api.input.SortieText;
 import hotline.api.query.LineQueries;
 import hotline.api.query.Past;
 import hotline.api.request.NoticeRequest;
@@ -16,8 +17,10 @@ import hotline.api.view.casefile.StatisticViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The sample line at a past instant. It omits the notices, messages and offers that came later. */
 record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
@@ -76,8 +79,14 @@ record FakePast(FakeLine line, Instant at, List<Views.PartyStatus> parties)
   }
 
   @Override
-  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
-    return line.readSortie(route, isEnteredLater);
+  public EnteredFlight readSortie(
+      NoticeRequest.Route route, boolean isEnteredLater, @Nullable String amended) {
+    return line.readSortie(route, isEnteredLater, amended);
+  }
+
+  @Override
+  public Map<SortieText.Item, String> unstatedTolerances(@Nullable String amended) {
+    return line.unstatedTolerances(amended);
   }
 
   @Override

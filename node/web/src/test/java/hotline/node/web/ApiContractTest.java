@@ -144,6 +144,7 @@ class ApiContractTest {
       // A WebSocket, which the OpenAPI document cannot describe, reaches this method.
       reached.add("joinCall");
       // Only the pages and the pagers, which run in the node, use these methods.
+      reached.add("unstatedTolerances");
       reached.addAll(List.of("readList", "acknowledgeItems", "findAcknowledgement"));
       reached.addAll(List.of("readSortie", "outlook", "outlookAfterChange"));
       reached.addAll(

@@ -1,5 +1,6 @@
 package hotline.api.query;
 
+import hotline.api.input.SortieText;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.ArrangementViews;
 import hotline.api.view.EnteredFlight;
@@ -14,8 +15,10 @@ import hotline.api.view.casefile.StatisticViews;
 import hotline.api.view.casefile.WorkingGroupViews;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The query interfaces that make up {@link LineView} and {@link Past}. Each interface covers one
@@ -52,12 +55,27 @@ public interface LineQueries {
     Optional<FlightViews.Notice> noticeDeclaredAt(long index);
 
     /**
-     * Reads a route in the notation of a sortie as its declaration would, without declaring it.
+     * Reads a route as its declaration would, without declaring it. The result always has legs.
      * Only the node's own pages and imports use this method.
      *
+     * @param amended the flight that the route is to amend, or null
      * @throws IllegalArgumentException if the route is invalid
      */
-    EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater);
+    EnteredFlight readSortie(
+        NoticeRequest.Route route, boolean isEnteredLater, @Nullable String amended);
+
+    /** Reads the route of a new flight. */
+    default EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
+      return readSortie(route, isEnteredLater, null);
+    }
+
+    /**
+     * Returns the tolerances that a route gets unless it states its own, as they are typed. Only
+     * the node's own pages use this method.
+     *
+     * @param amended the flight that the route is to amend, or null
+     */
+    Map<SortieText.Item, String> unstatedTolerances(@Nullable String amended);
   }
 
   interface ConflictQueries {

@@ -2,6 +2,7 @@ package hotline.node.service.change;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.BandReader;
+import hotline.airspace.typed.TypedDistance;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.RefusalCodes;
 import hotline.api.Reply;
@@ -11,6 +12,7 @@ import hotline.api.input.SortieText.Row;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.ChangeOfPlan;
 import hotline.flight.SortieBuilder.Clauses;
+import hotline.flight.Tolerances;
 import hotline.line.base.EntityId;
 import hotline.line.body.NoticeBody;
 import hotline.line.body.NoticeState;
@@ -60,9 +62,10 @@ public final class ScrambleService {
   /** A sortie begins at the level of its first leg, so a short one has the present level. */
   private static final long FIRST_LEG_US = 10 * SECOND_US;
 
-  // Nobody has briefed the pilot on this route, so it has wider margins than the terms require.
-  private static final String WIDTH = "10 NM";
-  private static final String MARGIN = "2 min";
+  // Nobody has briefed the pilot, so the party's tolerances apply only if they exceed these.
+  private static final long WIDTH_MIN_MM = 10 * TypedDistance.NAUTICAL_MILE_MM;
+  private static final long MARGIN_MIN_US = 120 * SECOND_US;
+
   private static final String STAY = "10 min";
   private static final String RADIUS = "10 NM";
 
@@ -226,7 +229,12 @@ public final class ScrambleService {
                     places.getFirst(),
                     Map.of(Item.LEVEL, level, Item.STAY, STAY, Item.RADIUS, RADIUS))));
     landingOf(strip, aircraft.position()).ifPresent(rows::add);
-    Map<Item, String> options = new EnumMap<>(Map.of(Item.WIDTH, WIDTH, Item.MARGIN, MARGIN));
+    Tolerances usual = context.config().tolerances();
+    var margin =
+        new Tolerances.Margin(
+            Math.max(MARGIN_MIN_US, usual.margin().takeOffUs()), usual.margin().percent());
+    Map<Item, String> options = new EnumMap<>(Map.of(Item.MARGIN, margin.write()));
+    options.put(Item.WIDTH, TypedDistance.writeExactly(Math.max(WIDTH_MIN_MM, usual.widthMm())));
     long rate = Math.min(RATE_MAX, aircraft.climbFeetPerMinute() / 200 * 100);
     if (rate > RATE_MIN) {
       options.put(Item.RATE, rate + " ft/min");

@@ -4,6 +4,7 @@ import hotline.airspace.Extent;
 import hotline.airspace.HeightBand;
 import hotline.alarms.TitleNames;
 import hotline.api.Reply;
+import hotline.api.input.SortieText;
 import hotline.api.query.LineQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.Crossing;
@@ -58,6 +59,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the views of notices, and executes the requests that change a notice's state or dispute
@@ -153,8 +155,21 @@ public final class NoticeService implements LineQueries.NoticeQueries {
   }
 
   @Override
-  public EnteredFlight readSortie(NoticeRequest.Route route, boolean isEnteredLater) {
-    return enteredFlights.readSortie(route, isEnteredLater);
+  public EnteredFlight readSortie(
+      NoticeRequest.Route route, boolean isEnteredLater, @Nullable String amended) {
+    return enteredFlights.readSortie(route, isEnteredLater, newestVersionOf(amended));
+  }
+
+  @Override
+  public Map<SortieText.Item, String> unstatedTolerances(@Nullable String amended) {
+    return enteredFlights.unstatedTolerances(newestVersionOf(amended));
+  }
+
+  private @Nullable NoticeRef newestVersionOf(@Nullable String entity) {
+    return Optional.ofNullable(entity)
+        .flatMap(this::findLiveNotice)
+        .map(Notice::versionRef)
+        .orElse(null);
   }
 
   @Override

@@ -301,7 +301,10 @@ public final class ImportService implements ImportApi {
     Map.Entry<ReadingKey, SortieList> reading = lastSorties;
     if (reading == null || !reading.getKey().equals(key)) {
       reading =
-          Map.entry(key, RouteFileConverter.convert(routes, opened.settings(), key.points(), line));
+          Map.entry(
+              key,
+              RouteFileConverter.convert(
+                  routes, opened.settings(), context.config().tolerances(), key.points(), line));
       lastSorties = reading;
     }
     return new SortieReview(reading.getValue(), line);

@@ -32,6 +32,7 @@ import hotline.node.service.imports.ImportService;
 import hotline.node.service.message.MessageViews;
 import hotline.node.service.notice.NoticeService;
 import hotline.node.service.report.FlightsOfDay.Flight;
+import hotline.node.service.sortie.SortieViews;
 import hotline.node.service.sortie.VolumeViews;
 import hotline.spreadsheet.DayExport;
 import hotline.spreadsheet.FlightCopy;
@@ -330,7 +331,17 @@ public final class ReportService implements ReportApi {
               .members(members.isEmpty() ? null : members)
               .broad((airspace.isBroad() || flight.isBroad()) ? Boolean.TRUE : null)
               .build(),
-          sources.notices().plannedFlight(first).filter(it -> !it.where().isEmpty()).orElse(null),
+          sources
+              .notices()
+              .plannedFlight(first)
+              .filter(it -> !it.where().isEmpty())
+              .map(it ->
+                  SortieViews.forCopy(
+                      it,
+                      airspace.flown().sortie(),
+                      sources.context().config().tolerances(),
+                      sources.context().inputReader()))
+              .orElse(null),
           flown.planned() == null
               ? List.of()
               : VolumeViews.toVolumeViews(airspace.flown().volumes()),
