@@ -132,12 +132,13 @@ final class CorridorWatch {
         .flatMap(strips::flightsOf)
         .filter(each -> !withUnseen.contains(each))
         .forEach(each -> accountedFor.add(new EntityId(HexFormat.of().parseHex(each))));
+    Map<EntityId, List<String>> airborne = findAirborne(flights);
     Set<EntityId> onTheirPaths =
         areas.stream()
-            .filter(each -> isFlownInSight(each, source))
+            .filter(each -> isFlownInSight(each, airborne, source))
             .map(each -> each.title().flight())
             .collect(Collectors.toSet());
-    return new FlightsInSight(picture.nowUs(), accountedFor, findAirborne(flights), onTheirPaths);
+    return new FlightsInSight(picture.nowUs(), accountedFor, airborne, onTheirPaths);
   }
 
   /**
@@ -176,7 +177,8 @@ final class CorridorWatch {
     return airborne;
   }
 
-  private boolean isFlownInSight(DeclaredArea area, CorridorSource source) {
+  private boolean isFlownInSight(
+      DeclaredArea area, Map<EntityId, List<String>> airborne, CorridorSource source) {
     Notice notice = area.notice();
     if (notice == null
         || !area.area().own()
@@ -185,12 +187,17 @@ final class CorridorWatch {
       return false;
     }
     DeclaredCorridor corridor = source.corridorOf(notice.versionRef(), true);
-    return corridor.isPathAt(scene.nowUs()) && !hasStrayingAircraft(notice.versionRef(), corridor);
+    // An aircraft on the ground can enter any block that is open, as when it takes off.
+    boolean areAllInAir =
+        !airborne.getOrDefault(notice.entity(), List.of()).isEmpty()
+            && !aircraftByOwnFlight.getOrDefault(notice.entity(), List.of()).isEmpty();
+    return (areAllInAir || corridor.isPathAt(scene.nowUs()))
+        && !hasStrayingAircraft(notice.versionRef(), corridor);
   }
 
   /**
    * Returns whether the aircraft of another party's corridor is seen on its path, and is predicted
-   * to stay separated from every intruder. The result is false for a block.
+   * to stay separated from every intruder. The result is false for an area.
    */
   boolean isSeparatedFromIntruders(DeclaredArea area, AreaWarning warning, CorridorSource source) {
     Notice notice = area.notice();

@@ -44,6 +44,12 @@ final class AircraftRoles {
     return flightsById.get(role.flight());
   }
 
+  /** Returns {@link OwnNotice#arrivalToleranceUs} of an aircraft's flight, or 0 without one. */
+  long arrivalToleranceUs(Strip strip) {
+    OwnNotice flight = flightsById.get(strip.flight());
+    return flight == null ? 0 : flight.arrivalToleranceUs();
+  }
+
   /** Returns the declared stop at which an aircraft has landed, or was last seen. */
   Optional<GroundStop> stopOf(Strip strip, long clockOffsetUs) {
     return Optional.ofNullable(flightsById.get(strip.flight()))

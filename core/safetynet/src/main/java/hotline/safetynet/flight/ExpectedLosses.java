@@ -3,7 +3,6 @@ package hotline.safetynet.flight;
 import hotline.safetynet.flight.Strip.ExpectedLoss;
 import hotline.traffic.track.Track;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +77,7 @@ final class ExpectedLosses {
 
   /** Returns why the loss of a strip's track is expected, or null if it is not. */
   static @Nullable ExpectedLoss of(
-      Strip strip, Optional<GroundStop> stop, Airfields airfields, long clockOffsetUs) {
+      Strip strip, AircraftRoles roles, Airfields airfields, long clockOffsetUs) {
     LastSeen seen = strip.seen();
     PositionFix last = seen == null ? null : seen.fix();
     if (seen == null || last == null || !seen.isTrusted() || strip.isUnconfirmed()) {
@@ -91,7 +90,10 @@ final class ExpectedLosses {
         || (seen.descendedUs() != 0 && isTaxiing(last, strip.ground(), airfields))) {
       return ExpectedLoss.PRESUMED_LANDED;
     }
-    if (stop.filter(each -> each.explainsLossAt(last.atUs() + clockOffsetUs)).isPresent()
+    if (roles
+            .stopOf(strip, clockOffsetUs)
+            .filter(each -> each.explainsLossAt(last.atUs() + clockOffsetUs))
+            .isPresent()
         && hasApproachMotion(last)) {
       return ExpectedLoss.PRESUMED_LANDED;
     }
@@ -99,7 +101,8 @@ final class ExpectedLosses {
     return end != null
             && Objects.requireNonNullElse(last.climbFpm(), 0) >= -ROUTE_END_DESCENT_MAX_FPM
             && last.distanceNm(end) <= ROUTE_END_RANGE_NM
-            && Math.abs(last.atUs() + clockOffsetUs - end.atUs()) <= ROUTE_END_MARGIN_US
+            && Math.abs(last.atUs() + clockOffsetUs - end.atUs())
+                <= Math.max(ROUTE_END_MARGIN_US, roles.arrivalToleranceUs(strip))
         ? ExpectedLoss.END_OF_ROUTE
         : null;
   }

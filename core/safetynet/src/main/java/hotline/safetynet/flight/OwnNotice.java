@@ -3,9 +3,11 @@ package hotline.safetynet.flight;
 import hotline.airspace.Volume;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
+import hotline.flight.Tolerances;
 import hotline.line.body.NoticeState;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.notice.Notice;
+import hotline.traffic.track.Track;
 import hotline.traffic.watch.DeclaredWay;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param flownBy the aircraft's identifiers as entered by an officer; the call sign defaults to the
  *     one in the notice's label
  * @param volumes the volumes in which the aircraft flies, or empty if this node does not have them
- * @param ways the declared flight paths, if the volumes were built around a path
+ * @param ways the declared flight paths and the centre lines of level legs
  * @param members the names of the further aircraft of a formation
  * @param routeEnd where and when its last path or leg ends, in µs since 1970 UTC; null if it ends
  *     in an area
@@ -43,6 +45,9 @@ public record OwnNotice(
   /** How long before the end of its route a landing can count as the last one. */
   private static final long EARLY_LANDING_MAX_US = 300_000_000;
 
+  /** How far beyond its margin of time an aircraft may be that its flight still follows. */
+  private static final long FOLLOWING_LAG_US = 90_000_000;
+
   public OwnNotice {
     volumes = List.copyOf(volumes);
     ways = List.copyOf(ways);
@@ -66,7 +71,7 @@ public record OwnNotice(
     return new OwnNotice(
         notice,
         flownBy,
-        exact.stream().map(ExactVolume::volume).toList(),
+        exact.stream().map(LevelBuffer::around).map(ExactVolume::volume).toList(),
         DeclaredPaths.fromVolumes(exact, true),
         members,
         sortie == null ? endOf(exact) : endOf(sortie.legs().getLast()),
@@ -95,8 +100,30 @@ public record OwnNotice(
     return sortie == null ? ways.isEmpty() : routeEnd == null;
   }
 
+  /** Returns whether a track is within some distance of the last point of the route. */
+  boolean endsNear(@Nullable Track track, long distanceMm) {
+    PositionFix fix = track == null ? null : PositionFix.of(track);
+    return fix != null
+        && routeEnd != null
+        && fix.position().distanceMm(routeEnd.position()) <= distanceMm;
+  }
+
   boolean endsWithLanding() {
     return sortie != null && sortie.legs().getLast().isOnGround();
+  }
+
+  /**
+   * Returns how early or late a sortie's aircraft may reach the end of its route without an
+   * amendment, or 0 for any other flight. A margin that was widened at the take-off counts only as
+   * the default one, because it would otherwise admit an aircraft that has just left.
+   */
+  long arrivalToleranceUs() {
+    if (sortie == null) {
+      return 0;
+    }
+    long widenedUs =
+        Math.max(0, sortie.assumptions().timeMarginUs() - Tolerances.DEFAULT.margin().takeOffUs());
+    return sortie.marginAtEndUs(sortie.legs().size() - 1) - widenedUs + FOLLOWING_LAG_US;
   }
 
   /** Returns the stop of this flight at which an aircraft has landed, or was last seen. */
@@ -130,7 +157,8 @@ public record OwnNotice(
         && !strip.isUnconfirmed()
         && ground != null
         && routeEnd != null
-        && strip.sinceUs() + clockOffsetUs >= routeEnd.atUs() - EARLY_LANDING_MAX_US
+        && strip.sinceUs() + clockOffsetUs
+            >= routeEnd.atUs() - Math.max(EARLY_LANDING_MAX_US, arrivalToleranceUs())
         && ground.position().distanceMm(routeEnd.position()) <= GroundStop.RANGE_MM
         && stopOf(strip, clockOffsetUs).isEmpty();
   }

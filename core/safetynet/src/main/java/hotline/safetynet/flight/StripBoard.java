@@ -231,10 +231,7 @@ public final class StripBoard {
                 && !input.outages().failedSinceUs().containsKey(seen.feed())
                 && !input.isEndangered().test(last);
         strip.lose(
-            mayBeExpected
-                ? ExpectedLosses.of(
-                    last, roles.stopOf(last, clockOffsetUs), airfields, clockOffsetUs)
-                : null,
+            mayBeExpected ? ExpectedLosses.of(last, roles, airfields, clockOffsetUs) : null,
             input.nowUs());
         expected += strip.isExpectedLoss() ? 1 : 0;
       } else if (strip.isExpectedLoss()

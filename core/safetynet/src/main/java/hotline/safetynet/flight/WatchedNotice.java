@@ -58,6 +58,9 @@ final class WatchedNotice {
   private boolean isOnRoute;
   private boolean hasFlownRoute;
 
+  /** Whether that aircraft had come to the last point of its route when it was last inside. */
+  private boolean isAtEnd;
+
   private @Nullable Deviation deviation;
 
   // The volumes whose time the aircraft has last missed, and when it did so.
@@ -116,10 +119,12 @@ final class WatchedNotice {
           notice.notice().state() == NoticeState.ACTIVATED
               && strip.flown().contains(notice.id())
               && strip.sinceUs() + check.clockOffsetUs() < broad.doneUs()
-              && nowUs + check.clockOffsetUs() >= broad.doneUs()
+              && nowUs + check.clockOffsetUs() >= broad.earliestEndUs()
               && !check.isEndangered().test(strip);
+      isAtEnd = isOnRoute;
     }
-    boolean isOffDuty = broad != null && isBeforeOrAfterRoute(notice, broad, observation, check);
+    boolean isOffDuty =
+        broad != null && isBeforeOrAfterRoute(notice, broad, observation, match.track(), check);
     NoticeState asIfExact =
         proposeState(notice.notice().state(), observation, match, check.limits(), nowUs);
     NoticeState proposal =
@@ -180,15 +185,23 @@ final class WatchedNotice {
    * instead of landing, has not completed its route.
    */
   private boolean isBeforeOrAfterRoute(
-      OwnNotice notice, BroadPlan broad, Observation observation, FlightCheckContext check) {
+      OwnNotice notice,
+      BroadPlan broad,
+      Observation observation,
+      @Nullable Track track,
+      FlightCheckContext check) {
     if (isInside(observation.state)) {
       isOnRoute |= check.nowUs() + check.clockOffsetUs() < broad.doneUs();
       hasFlownRoute = false;
+      // The volumes reach as far beyond the last point as they do to each side.
+      isAtEnd = notice.endsNear(track, (isAtEnd ? 2 : 1) * GroundStop.RANGE_MM);
     }
     if (observation.state != PlanAdherence.OUTSIDE || observation.sinceUs == null) {
       return false;
     }
-    boolean isRouteOver = observation.sinceUs + check.clockOffsetUs() >= broad.doneUs();
+    boolean isRouteOver =
+        observation.sinceUs + check.clockOffsetUs()
+            >= (isAtEnd || notice.endsInArea() ? broad.earliestEndUs() : broad.doneUs());
     hasFlownRoute = isRouteOver && (hasFlownRoute || isOnRoute);
     isOnRoute = false;
     boolean lingers =

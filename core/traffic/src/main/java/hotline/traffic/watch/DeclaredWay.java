@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  * direction, has left the path, and its intent is unknown.
  */
 public final class DeclaredWay {
-  /** How early or late an aircraft may be and still count as following the path. */
+  /**
+   * How early or late an aircraft may be and still count as following the path. Beyond that, it may
+   * be on another lap, so a path with a larger margin can add an alert, but suppresses none.
+   */
   static final long TIME_DEVIATION_MAX_US = 60_000_000;
+
+  /** Bounds the search along a path, whatever margin another party declares. */
+  private static final long MARGIN_MAX_US = 900_000_000;
 
   /** The maximum lateral deviation: 2.5 NM, the buffer of the default terms. */
   static final double LATERAL_DEVIATION_MAX_M = 4_630;
@@ -56,6 +62,10 @@ public final class DeclaredWay {
   private final double minLatDegrees;
   private final double maxLatDegrees;
   private final boolean isOwnDeclaration;
+  private final long marginUs;
+
+  /** An upper bound of the distance along the path between two samples. */
+  private final double sampleDistanceMaxM;
 
   /**
    * A point of a declared path.
@@ -65,19 +75,26 @@ public final class DeclaredWay {
    */
   public record Point(long timeUs, Place place, int heightFt) {}
 
+  /** Creates a path without a margin of its own. */
+  public DeclaredWay(List<Point> points, boolean isOwnDeclaration) {
+    this(points, isOwnDeclaration, 0);
+  }
+
   /**
    * Creates a path.
    *
    * @param points two or more, with strictly increasing times
    * @param isOwnDeclaration whether this party declared it; another party's path may add an alert,
    *     but never suppresses one
+   * @param marginUs how early or late the flight declares that its aircraft may be
    */
-  public DeclaredWay(List<Point> points, boolean isOwnDeclaration) {
+  public DeclaredWay(List<Point> points, boolean isOwnDeclaration, long marginUs) {
     if (points.size() < 2 || points.size() > POINTS_MAX) {
       throw new IllegalArgumentException(
           "a path must have 2 to " + POINTS_MAX + " points, not " + points.size());
     }
     this.isOwnDeclaration = isOwnDeclaration;
+    this.marginUs = Math.clamp(marginUs, TIME_DEVIATION_MAX_US, MARGIN_MAX_US);
     timesUs = new long[points.size()];
     latDegrees = new double[points.size()];
     lngDegrees = new double[points.size()];
@@ -96,6 +113,13 @@ public final class DeclaredWay {
     }
     minLatDegrees = Arrays.stream(latDegrees).min().orElseThrow();
     maxLatDegrees = Arrays.stream(latDegrees).max().orElseThrow();
+    double degreesPerUs = 0;
+    for (int i = 1; i < timesUs.length; i++) {
+      double degrees =
+          Math.hypot(latDegrees[i] - latDegrees[i - 1], lngDegrees[i] - lngDegrees[i - 1]);
+      degreesPerUs = Math.max(degreesPerUs, degrees / (double) (timesUs[i] - timesUs[i - 1]));
+    }
+    sampleDistanceMaxM = 1 + degreesPerUs * SAMPLE_INTERVAL_US * Ellipsoid.northPerDegree(90);
   }
 
   private static double wrapDegrees(double degrees) {
@@ -107,11 +131,18 @@ public final class DeclaredWay {
    * following it at this time.
    */
   @Nullable DeclaredPathSamples predictFrom(AircraftSnapshot now, long nowUs) {
+    DeclaredPathSamples punctual =
+        predictWithin(now, nowUs, TIME_DEVIATION_MAX_US, isOwnDeclaration);
+    return punctual != null || marginUs == TIME_DEVIATION_MAX_US
+        ? punctual
+        : predictWithin(now, nowUs, marginUs, false);
+  }
+
+  private @Nullable DeclaredPathSamples predictWithin(
+      AircraftSnapshot now, long nowUs, long deviationMaxUs, boolean maySuppress) {
     double best = LATERAL_DEVIATION_MAX_M;
     long bestUs = Long.MIN_VALUE;
-    for (long offUs = -TIME_DEVIATION_MAX_US;
-        offUs <= TIME_DEVIATION_MAX_US;
-        offUs += SAMPLE_INTERVAL_US) {
+    for (long offUs = -deviationMaxUs; offUs <= deviationMaxUs; offUs += SAMPLE_INTERVAL_US) {
       long atUs = nowUs + offUs;
       if (atUs < timesUs[0] || atUs > timesUs[timesUs.length - 1]) {
         continue;
@@ -126,8 +157,10 @@ public final class DeclaredWay {
         best = off + Math.abs(offUs) * 1e-6;
         bestUs = atUs;
       }
+      // The samples that cannot come nearer than the best one are skipped.
+      offUs += SAMPLE_INTERVAL_US * (long) Math.max(0, (off - best) / sampleDistanceMaxM);
     }
-    return bestUs == Long.MIN_VALUE ? null : samplePathAhead(now, bestUs, best);
+    return bestUs == Long.MIN_VALUE ? null : samplePathAhead(now, bestUs, best, maySuppress);
   }
 
   /**
@@ -142,8 +175,7 @@ public final class DeclaredWay {
    * Returns whether the time is within the path's times, allowing for an early or late aircraft.
    */
   public boolean isAt(long nowUs) {
-    return nowUs >= timesUs[0] - TIME_DEVIATION_MAX_US
-        && nowUs <= timesUs[timesUs.length - 1] + TIME_DEVIATION_MAX_US;
+    return nowUs >= timesUs[0] - marginUs && nowUs <= timesUs[timesUs.length - 1] + marginUs;
   }
 
   /** A cheap pre-check: returns whether the path's times and latitudes could match the aircraft. */
@@ -155,7 +187,7 @@ public final class DeclaredWay {
   }
 
   private @Nullable DeclaredPathSamples samplePathAhead(
-      AircraftSnapshot now, long atUs, double offM) {
+      AircraftSnapshot now, long atUs, double offM, boolean maySuppress) {
     double[] here = interpolateAt(atUs);
     if (Math.abs(here[2] - now.heightFt()) > VERTICAL_DEVIATION_MAX_FT) {
       return null;
@@ -188,7 +220,7 @@ public final class DeclaredWay {
         (int) Math.min(SAMPLE_COUNT, 1 + (timesUs[timesUs.length - 1] - atUs) / SAMPLE_INTERVAL_US);
     return samplePathAhead < COS_TRACK_DEVIATION_MAX * ahead * now.speedMps()
         ? null
-        : new DeclaredPathSamples(eastOffsetM, northOffsetM, feet, isOwnDeclaration, offM, steps);
+        : new DeclaredPathSamples(eastOffsetM, northOffsetM, feet, maySuppress, offM, steps);
   }
 
   /** Returns the distance north of the aircraft, in metres. */

@@ -56,6 +56,21 @@ class DeclaredWayTest {
         own);
   }
 
+  @Test
+  void pathAppliesToAnAircraftThatIsLateWithinItsMargin() {
+    List<DeclaredWay.Point> points =
+        List.of(
+            pathPoint(-500, latitudeAfter(-200), 7, 34_000),
+            pathPoint(-100, latitudeAfter(200), 7, 34_000));
+    AircraftSnapshot late = northboundAircraft(46, 34_000);
+
+    assertThat(new DeclaredWay(points, true, 240_000_000).predictFrom(late, NOW_US)).isNull();
+    assertThat(
+            requireFollowing(new DeclaredWay(points, true, 360_000_000), late).isOwnDeclaration())
+        .as("it may be on another lap, so the path suppresses no alert")
+        .isFalse();
+  }
+
   private static AircraftSnapshot withDeclaredPath(AircraftSnapshot now, DeclaredWay path) {
     return now.withDeclaredPath(path.predictFrom(now, NOW_US));
   }

@@ -8,6 +8,7 @@ import hotline.line.terms.Terms;
 import hotline.positions.SharingPlan;
 import hotline.safetynet.flight.BindingArrangements;
 import hotline.safetynet.flight.DeclaredPlans;
+import hotline.safetynet.flight.LevelBuffer;
 import hotline.safetynet.flight.OwnNotice;
 import hotline.traffic.watch.Declarations;
 import hotline.traffic.watch.DeclaredWay;
@@ -48,8 +49,13 @@ public record KnownFlights(
   /** The disclosed volumes of another party's flight, and the paths that they contain. */
   public record Disclosure(List<ExactVolume> volumes, List<DeclaredWay> paths) {}
 
-  /** Returns those exact volumes of a version of any party's flight that this node knows. */
+  /** Returns the known volumes of a flight as they are watched; see {@link LevelBuffer}. */
   public List<ExactVolume> volumesOf(NoticeRef flight) {
+    return declaredVolumesOf(flight).stream().map(LevelBuffer::around).toList();
+  }
+
+  /** Returns those exact volumes of a version of any party's flight that this node knows. */
+  public List<ExactVolume> declaredVolumesOf(NoticeRef flight) {
     OwnFlight ours = own.get(flight.entity());
     if (ours != null) {
       return ours.plan().notice().versionRef().equals(flight) ? ours.volumes() : List.of();

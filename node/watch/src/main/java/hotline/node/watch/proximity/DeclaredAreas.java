@@ -18,6 +18,7 @@ import hotline.safetynet.area.AgreedLineAreas;
 import hotline.safetynet.area.DeclaredArea;
 import hotline.safetynet.danger.AreaTitle;
 import hotline.safetynet.flight.IdentifiedFlight;
+import hotline.safetynet.flight.LevelBuffer;
 import hotline.traffic.area.AreaWatch;
 import hotline.traffic.area.ProtectedArea;
 import hotline.traffic.watch.AircraftState;
@@ -175,7 +176,8 @@ final class DeclaredAreas {
   private DeclaredArea foreignArea(Notice notice) {
     List<Volume> disclosed =
         context.flights().volumesOf(notice.versionRef()).stream().map(ExactVolume::volume).toList();
-    return newDeclaredArea(notice, disclosed, notice.extents(), Set.of());
+    List<Extent> extents = notice.extents().stream().map(LevelBuffer::below).toList();
+    return newDeclaredArea(notice, disclosed, extents, Set.of());
   }
 
   private DeclaredArea newDeclaredArea(

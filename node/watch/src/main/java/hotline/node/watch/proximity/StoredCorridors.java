@@ -30,7 +30,7 @@ final class StoredCorridors implements CorridorSource {
       cachedDisclosureCount = known.disclosureCount();
       cache.clear();
     }
-    List<ExactVolume> volumes = known.volumesOf(flight);
+    List<ExactVolume> volumes = known.declaredVolumesOf(flight);
     long bufferUs = context.terms().map(terms -> terms.separation().bufferTimeUs()).orElse(0L);
     // The volumes of a notice can become known a moment after the notice itself.
     return volumes.isEmpty()
