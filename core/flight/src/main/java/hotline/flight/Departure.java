@@ -42,15 +42,19 @@ public record Departure(FlightAirspace airspace, long plannedUs, long nowUs) {
 
   /**
    * Returns the flight with a take-off now, or empty if that is more than an hour early. A flight
-   * keeps its time while at least half of its buffer remains for the take-off itself.
+   * keeps its time while at least half of its margin remains for the take-off itself. A margin
+   * beyond the default one allows for something else, and is not used up.
    */
   public Optional<Option> now(SeparationTerms terms) {
     long delayUs = nowUs - plannedUs;
     if (delayUs < -FlightDelay.DELAY_MAX_US) {
       return Optional.empty();
     }
+    long marginUs =
+        Math.min(
+            FlightDelay.bufferUs(airspace.flown(), terms), Tolerances.DEFAULT.margin().takeOffUs());
     return at(
-        Math.abs(delayUs) <= terms.bufferTimeUs() / 2
+        Math.abs(delayUs) <= terms.bufferTimeUs() / 2 || (delayUs > 0 && delayUs <= marginUs / 2)
             ? plannedUs
             : plannedUs + SECOND_US * Math.ceilDiv(delayUs, SECOND_US),
         0);

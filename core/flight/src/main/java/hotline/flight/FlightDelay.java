@@ -9,6 +9,7 @@ import hotline.planner.Displacement;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Decides what follows from the delay of an aircraft, which an {@link Itinerary} measures: a shift
@@ -31,6 +32,9 @@ public final class FlightDelay {
 
   /** A stay is lengthened in steps of this size, so that one amendment lasts for a while. */
   private static final long STAY_STEP_US = 5 * STEP_US;
+
+  /** How long before a landing the delay is declared for the take-off that follows it. */
+  private static final long NEXT_TAKE_OFF_NOTICE_US = 15 * STEP_US;
 
   private FlightDelay() {}
 
@@ -98,6 +102,33 @@ public final class FlightDelay {
     return Math.abs(delayUs) <= bufferUs(route, terms) + MARGIN_US || delayUs < -DELAY_MAX_US
         ? 0
         : STEP_US * Math.round((double) delayUs / STEP_US);
+  }
+
+  /**
+   * Returns whether a delay that a track has shown needs no amendment yet, because the margin has
+   * grown enough to cover it. That margin begins again at the next take-off, so this ends shortly
+   * before a landing after which the aircraft continues.
+   *
+   * @param seenUs when the track last showed the delay
+   * @param isContinued tells whether another flight of the same aircraft follows this one
+   */
+  public static boolean isWithinGrownMargin(
+      FlownRoute route, Progress progress, long seenUs, long nowUs, BooleanSupplier isContinued) {
+    Sortie sortie = route.sortie();
+    if (sortie == null || progress.leg() >= sortie.legs().size()) {
+      return false;
+    }
+    List<Sortie.Leg> legs = sortie.legs();
+    long plannedUs = Math.min(seenUs - progress.delayUs(), legs.get(progress.leg()).endUs());
+    if (Math.abs(progress.delayUs()) > sortie.marginUs(progress.leg(), plannedUs)) {
+      return false;
+    }
+    int last = progress.leg();
+    while (last + 1 < legs.size() && !legs.get(last + 1).isOnGround()) {
+      last++;
+    }
+    return nowUs - progress.delayUs() < legs.get(last).endUs() - NEXT_TAKE_OFF_NOTICE_US
+        || (last >= route.lastLegInAir() && !isContinued.getAsBoolean());
   }
 
   private static long offeredUs(FlownRoute route, long delayUs, SeparationTerms terms) {
@@ -190,7 +221,8 @@ public final class FlightDelay {
         : MovedVolumes.of(volumes, new Displacement(0, delayUs)).orElse(volumes);
   }
 
-  private static long bufferUs(FlownRoute route, SeparationTerms terms) {
+  /** Returns how early or late a take-off may be. */
+  static long bufferUs(FlownRoute route, SeparationTerms terms) {
     Sortie sortie = route.sortie();
     if (sortie != null) {
       return sortie.assumptions().timeMarginUs();

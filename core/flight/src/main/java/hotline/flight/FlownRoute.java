@@ -84,10 +84,12 @@ public record FlownRoute(List<ExactVolume> volumes, @Nullable Sortie sortie, int
         };
   }
 
-  /** Returns where the route ends, or empty if it ends in the air or in an area. */
+  /** Returns where the route ends, or empty if it ends in an area or in a stay in the air. */
   public Optional<Position> landingPlace() {
     return sortie != null
-        ? Optional.of(sortie.legs().getLast()).filter(Sortie.Leg::isOnGround).map(Sortie.Leg::place)
+        ? Optional.of(sortie.legs().getLast())
+            .filter(leg -> leg.isOnGround() || !leg.isStay())
+            .map(Sortie.Leg::place)
         : lastPath().map(path -> path.points().getLast().position());
   }
 

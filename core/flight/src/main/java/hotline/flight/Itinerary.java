@@ -71,6 +71,9 @@ public final class Itinerary {
 
   private @Nullable Long departureUs;
 
+  /** How far from its declared time an aircraft that is first seen is taken to be on its lap. */
+  private long firstToleranceUs;
+
   private Itinerary() {}
 
   /** Returns the itinerary of a sortie, or that of the paths and areas of any other route. */
@@ -133,6 +136,7 @@ public final class Itinerary {
     List<Sortie.Leg> legs = sortie.legs();
     boolean beginsInStay = legs.getFirst().isStay() && !legs.getFirst().isOnGround();
     departureUs = beginsInStay ? null : sortie.startUs();
+    firstToleranceUs = Math.min(LAP_MIN_US, sortie.assumptions().timeMarginUs());
     List<List<Footprint>> corridors =
         legs.stream().<List<Footprint>>map(_ -> new ArrayList<>()).toList();
     for (Sortie.Piece each : sortie.pieces()) {
@@ -195,6 +199,21 @@ public final class Itinerary {
         .isPresent();
   }
 
+  /**
+   * Returns whether an aircraft is on its first way out. Before its present leg, it has flown only
+   * straight legs that end within the given distance of the origin.
+   */
+  public boolean isSettingOut(Progress progress, long radiusMm) {
+    List<Segment> flown = segments.stream().filter(each -> each.leg < progress.leg).toList();
+    return progress.leg <= 1
+        || (!flown.isEmpty()
+            && flown.getFirst().leg <= 1
+            && flown.size() == progress.leg - flown.getFirst().leg
+            && flown.stream()
+                .map(each -> each.to.position().distanceMm(flown.getFirst().from.position()))
+                .allMatch(mm -> mm <= radiusMm));
+  }
+
   /** Returns the last straight leg that a punctual aircraft has begun by a time. */
   private Optional<Segment> segmentAt(long plannedUs) {
     return segments.reversed().stream().filter(each -> each.from.timeUs() <= plannedUs).findFirst();
@@ -214,8 +233,9 @@ public final class Itinerary {
     Optional<Progress> nearest =
         passages.stream()
             .min(Comparator.comparingLong(each -> Math.abs(each.measuredUs - expectedUs)));
+    long toleranceUs = Math.max(terms.bufferTimeUs(), last == null ? firstToleranceUs : 0);
     Optional<Progress> asExpected =
-        nearest.filter(each -> Math.abs(each.measuredUs - expectedUs) <= terms.bufferTimeUs());
+        nearest.filter(each -> Math.abs(each.measuredUs - expectedUs) <= toleranceUs);
     Progress kept = last == null ? Progress.lateBy(0) : last;
     List<Stay> around = stays.stream().filter(each -> isNear(each.circle, fix)).toList();
     if (!around.isEmpty()) {

@@ -175,6 +175,7 @@ class FlownFlightScenesTest extends LateRouteScenes {
 
   @Test
   void trackShowsTheDelayOnARouteWithABandOfLevels() {
+    scene.leaveStepsToOfficer();
     cruising("HAWK1", 0);
     var _ = declare("HAWK1", route("FL050-FL200", -120, place(0, 0), place(0, 100)));
     scene.playUntil(15);

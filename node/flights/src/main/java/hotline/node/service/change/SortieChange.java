@@ -416,13 +416,14 @@ final class SortieChange {
           new Circle(place, Math.max(TypedDistance.mm(left.detail()), outsideMm)));
     }
     String width = edited.options.get(Item.WIDTH);
+    long halfWidthMm = width == null ? 0 : TypedDistance.mm(width) / 2;
     var area =
-        new Circle(
-            place,
-            ChangeOfPlan.distanceMm(knots, marginUs + PART_MIN_US)
-                + (width == null ? 0 : TypedDistance.mm(width) / 2));
+        new Circle(place, ChangeOfPlan.distanceMm(knots, marginUs + PART_MIN_US) + halfWidthMm);
     boolean keepsCourse =
-        width == null && untilUs >= 0 && sinceUs >= TurnStart.fullTurnUs(knots) && !hasEarlierWay;
+        halfWidthMm == 0
+            && untilUs >= 0
+            && sinceUs >= TurnStart.fullTurnUs(knots)
+            && !hasEarlierWay;
     return new TurnStart(
         area, false, keepsCourse ? place.initialBearingMillidegrees(leg.place()) : null);
   }

@@ -90,6 +90,20 @@ public final class MeasuredDelays {
       return progress.delayUs();
     }
 
+    /**
+     * Returns whether the flight needs no amendment yet; see {@link
+     * FlightDelay#isWithinGrownMargin}.
+     */
+    public boolean isWithinGrownMargin(long nowUs, ViewContext context, PrivateStore store) {
+      return isSeen()
+          && FlightDelay.isWithinGrownMargin(
+              route,
+              progress,
+              foundUs,
+              nowUs,
+              () -> !LinkedFlights.followersOf(flight, context, store).isEmpty());
+    }
+
     Timing timing(Terms terms) {
       return timingOf(route, us(), isSeen(), terms);
     }
@@ -315,7 +329,7 @@ public final class MeasuredDelays {
               itinerary.departureUs().isPresent()
                   && !itinerary.isReturning(progress, fix.atUs())
                   && fix.position().distanceMm(route.origin()) <= BASE_RADIUS_MM
-                  && progress.leg() <= 1;
+                  && itinerary.isSettingOut(progress, BASE_RADIUS_MM);
           var seen =
               new Seen(
                   aircraft.strip(),

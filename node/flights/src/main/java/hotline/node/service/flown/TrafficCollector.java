@@ -7,6 +7,7 @@ import hotline.api.RefusedException;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.UrgentProfile;
 import hotline.flight.BlindSpot;
+import hotline.flight.CentreLines;
 import hotline.flight.FlownFlight;
 import hotline.flight.GridBlocks;
 import hotline.flight.KnownTraffic;
@@ -317,11 +318,12 @@ public final class TrafficCollector {
     return known.isEmpty()
         ? !GridBlocks.mayBeWithin(new Extents(flight.extents()))
         : !GridBlocks.areBlocks(known)
-            && known.stream()
-                .anyMatch(each ->
-                    each.path() != null
-                        || each.volume().times().endUs() - each.volume().times().startUs()
-                            < wholeUs);
+            && new CentreLines(known)
+                .withPaths().stream()
+                    .anyMatch(each ->
+                        each.path() != null
+                            || each.volume().times().endUs() - each.volume().times().startUs()
+                                < wholeUs);
   }
 
   /** Returns the volumes that another party has disclosed of a flight. */

@@ -235,7 +235,10 @@ final class FollowingSteps {
       return Optional.empty();
     }
     return onRoute.stream()
-        .flatMap(each -> amendmentFor(each, life, aircraft, terms).stream())
+        .flatMap(each ->
+            amendmentFor(each, life, aircraft, terms)
+                .filter(_ -> !each.delay.isWithinGrownMargin(nowUs, context, store))
+                .stream())
         .findFirst();
   }
 

@@ -105,7 +105,9 @@ public final class LateFlights {
     Notice flight = delay.flight();
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     long lateUs = FlightDelay.shiftUs(airspace, delay.us(), nowUs, terms.separation());
-    if (lateUs == 0 || follower.isAmending(flight, terms)) {
+    if (lateUs == 0
+        || delay.isWithinGrownMargin(nowUs, context, store)
+        || follower.isAmending(flight, terms)) {
       return Optional.empty();
     }
     Integer stay = delay.overstayedStay();

@@ -3,6 +3,7 @@ package hotline.node.service.follow;
 import hotline.airspace.Extent;
 import hotline.api.query.FlightAttentionApi.OutOfTimeFlight;
 import hotline.api.view.traffic.FlightCoverage;
+import hotline.flight.CentreLines;
 import hotline.flight.life.FlightPhase;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -143,14 +144,14 @@ final class UntimelyFlightViews {
         : NoticeText.shortReference(notice.entity());
   }
 
-  /** An overdue aircraft may well linger in a block, but has usually flown on from a path. */
+  /** An overdue aircraft may well linger in an area, but has usually flown on from a leg. */
   private boolean isKnownToFollowPath(Notice notice) {
     try {
       Collection<ExactVolume> volumes =
           isOwn(notice)
               ? store.ownAirspace(notice.versionRef()).flown().volumes()
               : store.exchanges().disclosedVolumes(notice.versionRef()).values();
-      return !volumes.isEmpty() && volumes.stream().allMatch(each -> each.path() != null);
+      return new CentreLines(volumes).areOnlyLegs();
     } catch (IOException unreadable) {
       return false;
     }

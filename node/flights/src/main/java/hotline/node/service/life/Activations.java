@@ -1,9 +1,12 @@
 package hotline.node.service.life;
 
+import hotline.airspace.Extent;
+import hotline.airspace.TimeInterval;
 import hotline.api.query.CaseworkApi.FlightEvent;
 import hotline.api.view.NoticeStatus;
 import hotline.flight.FlightDelay;
 import hotline.flight.Timing;
+import hotline.flight.Tolerances;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.body.NoticeState;
@@ -17,9 +20,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +37,10 @@ public final class Activations {
   /** How far before a flight's start the record is searched for its activation. */
   private static final Duration SEARCHED_BEFORE_START = Duration.ofHours(2);
 
-  /** How long after the start of its first volume a flight usually takes off. */
+  /** How long after the start of its first volume a precise flight usually takes off. */
   private static final long DEPARTURE_MARGIN_US = 60_000_000;
+
+  private static final long DEFAULT_MARGIN_US = Tolerances.DEFAULT.margin().takeOffUs();
 
   /**
    * A flight that is reported as flying within this time of its declaration is taken to have been
@@ -110,9 +117,10 @@ public final class Activations {
     }
     long reportedUs = Micros.fromInstant(report.signed());
     long latestUs = reportedUs - flight.startUs();
-    long doubtUs = terms.granularity().timeUs() + DEPARTURE_MARGIN_US;
+    long marginUs = hasDefaultMargin(flight, terms) ? DEFAULT_MARGIN_US : 0;
+    long doubtUs = terms.granularity().timeUs() + Math.max(DEPARTURE_MARGIN_US, marginUs);
     long bufferUs = terms.separation().bufferTimeUs();
-    if (latestUs > doubtUs + bufferUs) {
+    if (latestUs > doubtUs + Math.max(bufferUs, marginUs)) {
       return flight.version() > report.version() || isDeclaredInAir(flight, reportedUs)
           ? Timing.DECLARED
           : new Timing(0, latestUs);
@@ -122,6 +130,29 @@ public final class Activations {
             && !isDelayedSince(report, flight)
         ? Timing.ofReport(latestUs - doubtUs, latestUs)
         : Timing.DECLARED;
+  }
+
+  /**
+   * Returns whether the record shows that a flight has at least the default margin of time.
+   * Consecutive extents overlap by twice the margin, except at a stop, and rounding adds less than
+   * two of its steps. A flight with a single extent shows no margin.
+   */
+  private static boolean hasDefaultMargin(Notice flight, Terms terms) {
+    List<TimeInterval> times =
+        flight.extents().stream()
+            .map(Extent::times)
+            .sorted(Comparator.comparingLong(TimeInterval::startUs))
+            .toList();
+    long leastUs =
+        Math.max(
+            2 * DEFAULT_MARGIN_US,
+            2 * (terms.separation().bufferTimeUs() + terms.granularity().timeUs()));
+    return IntStream.range(1, times.size())
+            .mapToLong(i -> times.get(i - 1).endUs() - times.get(i).startUs())
+            .filter(overlapUs -> overlapUs > 0)
+            .min()
+            .orElse(0)
+        >= leastUs;
   }
 
   /**
