@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @GateTest
 class FlightEntryTest {
-  private static final String ZURICH_ROUTE = "Zurich to 46.24 N 6.11 E";
+  private static final String ZURICH_ROUTE = "Zurich to 46.24 N 6.11 E [airborne]";
 
   @TempDir static Path folder;
   private static TwoPartyLine line;
@@ -135,7 +135,7 @@ class FlightEntryTest {
                 Cli.singleArgument(ZURICH_ROUTE),
                 "--speed",
                 Cli.singleArgument("250 kt")));
-    assertThat(run.toString()).contains("Route Zurich to ", "(124.1 NM)", "250 kt", "at FL400");
+    assertThat(run.toString()).contains("Route Zurich to ", "(124.1 NM)", "250 kt, FL400");
     assertThat(findNoticeByLabel(northApi, "LEVEL").volumes())
         .hasSize(15)
         .allSatisfy(

@@ -13,7 +13,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews.Notice;
 import hotline.console.Console;
-import hotline.console.present.CentreLines;
 import hotline.testkit.GateTest;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -194,7 +193,7 @@ class TolerancesFormTest {
     Notice flight = declare("L" + route.hashCode(), "where=" + route + FIELDS);
     EnteredFlight plan = entered(flight);
 
-    List<List<DeclaredPath.Point>> pieces = CentreLines.of(flight.volumes());
+    List<List<DeclaredPath.Point>> pieces = DeclaredPath.centreLinesOf(flight.volumes());
 
     assertThat(flight.volumes()).allMatch(each -> each.path() == null);
     assertThat(pieces)

@@ -8,6 +8,7 @@ import hotline.api.request.NoticeRequest;
 import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.TermsDefaults;
+import hotline.node.service.sortie.SortieTolerances.Unstated;
 import hotline.node.service.sortie.VolumeParser;
 import hotline.terrain.Terrain;
 import java.io.IOException;
@@ -84,7 +85,9 @@ public final class Containment {
     String start = Instant.ofEpochSecond(TAKE_OFF_S).toString();
     var route = new NoticeRequest.Route(List.of(text), null, null, null, start, null, speed);
     NoticeRequest.Declare request = NoticeRequest.Declare.builder("transit").route(route).build();
-    return VolumeParser.parseFlight(request, BANDS, DividedLevels.UNDIVIDED, tolerances).volumes();
+    return VolumeParser.parseFlight(
+            request, BANDS, DividedLevels.UNDIVIDED, new Unstated(tolerances, false))
+        .volumes();
   }
 
   private static boolean contains(Volume volume, CSVRecord fix) {

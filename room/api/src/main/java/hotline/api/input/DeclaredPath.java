@@ -1,13 +1,17 @@
 package hotline.api.input;
 
+import hotline.airspace.CorridorLine;
 import hotline.airspace.FlightPath;
 import hotline.airspace.PathPoint;
+import hotline.airspace.Position;
+import hotline.airspace.TimeInterval;
 import hotline.airspace.typed.TypedPathPoint;
 import hotline.api.view.FlightViews;
 import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
 import java.util.RandomAccess;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +45,42 @@ public final class DeclaredPath {
                 point.position().lngNanodegrees(),
                 volume.band().toFeet(point.height())))
         .toList();
+  }
+
+  /**
+   * Returns a line for each volume of a flight: its path, or the {@linkplain CorridorLine piece of
+   * a corridor} at the floor of its band. The line is empty if the volume has neither.
+   */
+  public static List<List<Point>> centreLinesOf(List<FlightViews.Volume> volumes) {
+    var line = new CorridorLine(volumes.stream().map(DeclaredPath::blockOf).toList());
+    return IntStream.range(0, volumes.size())
+        .mapToObj(i ->
+            line.pieceOf(i)
+                .map(piece ->
+                    List.of(
+                        pointOf(piece.times().startUs(), piece.from(), volumes.get(i)),
+                        pointOf(piece.times().endUs(), piece.to(), volumes.get(i))))
+                .orElseGet(() -> of(volumes.get(i))))
+        .toList();
+  }
+
+  private static CorridorLine.Block blockOf(FlightViews.Volume volume) {
+    List<Long> latLng = volume.outlineLatLngNanodegrees();
+    int count = volume.path() == null && volume.radiusMm() == null ? latLng.size() / 2 : 0;
+    return new CorridorLine.Block(
+        IntStream.range(0, count)
+            .mapToObj(i -> new Position(latLng.get(2 * i), latLng.get(2 * i + 1)))
+            .toList(),
+        new TimeInterval(
+            FieldReader.toEpochMicros(volume.start()), FieldReader.toEpochMicros(volume.end())));
+  }
+
+  private static Point pointOf(long us, Position place, FlightViews.Volume volume) {
+    return new Point(
+        FieldReader.toInstant(us),
+        place.latNanodegrees(),
+        place.lngNanodegrees(),
+        volume.band().toFeet(volume.band().floor()));
   }
 
   static List<PathPoint> pathPoints(FlightViews.Volume volume) {

@@ -348,7 +348,7 @@ public final class FieldReader {
     return Instant.EPOCH.plus(us, ChronoUnit.MICROS);
   }
 
-  private static long toEpochMicros(Instant at) {
+  static long toEpochMicros(Instant at) {
     return ChronoUnit.MICROS.between(Instant.EPOCH, at);
   }
 }

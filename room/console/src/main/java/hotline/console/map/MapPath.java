@@ -2,7 +2,6 @@ package hotline.console.map;
 
 import hotline.api.input.DeclaredPath;
 import hotline.api.view.FlightViews;
-import hotline.console.present.CentreLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -43,7 +42,7 @@ final class MapPath {
 
   /** Returns the thinned line of each volume, including both ends. It is empty for an area. */
   static List<List<Waypoint>> waypoints(List<FlightViews.Volume> volumes) {
-    List<List<DeclaredPath.Point>> lines = CentreLines.of(volumes);
+    List<List<DeclaredPath.Point>> lines = DeclaredPath.centreLinesOf(volumes);
     return IntStream.range(0, volumes.size())
         .mapToObj(i -> thin(volumes.get(i), lines.get(i)))
         .toList();

@@ -34,7 +34,8 @@ final class FlightPlace {
   /** Describes one or more exact volumes. */
   static Sentence ofVolumes(
       BiFunction<Long, Long, Sentence> describe, List<FlightViews.Volume> volumes) {
-    List<DeclaredPath.Point> line = CentreLines.of(volumes).stream().flatMap(List::stream).toList();
+    List<DeclaredPath.Point> line =
+        DeclaredPath.centreLinesOf(volumes).stream().flatMap(List::stream).toList();
     if (!line.isEmpty()) {
       DeclaredPath.Point from = line.getFirst();
       DeclaredPath.Point to = line.getLast();

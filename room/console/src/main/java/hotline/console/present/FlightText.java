@@ -260,7 +260,7 @@ public final class FlightText {
 
   /** Returns the planned times of the volumes that have a centre line, and the limits of others. */
   private static Stream<Instant> timesOf(List<FlightViews.Volume> volumes) {
-    List<List<DeclaredPath.Point>> lines = CentreLines.of(volumes);
+    List<List<DeclaredPath.Point>> lines = DeclaredPath.centreLinesOf(volumes);
     return IntStream.range(0, volumes.size())
         .boxed()
         .flatMap(i ->

@@ -1,6 +1,7 @@
 package hotline.console.present;
 
 import com.google.common.geometry.S2LatLng;
+import hotline.api.input.DeclaredPath;
 import hotline.api.input.PlaceNames;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
@@ -53,7 +54,7 @@ public final class RouteName {
   /** Names one or more exact volumes. */
   public static Sentence ofVolumes(PageContext page, List<FlightViews.Volume> volumes) {
     List<Long> path =
-        CentreLines.of(volumes).stream()
+        DeclaredPath.centreLinesOf(volumes).stream()
             .flatMap(List::stream)
             .flatMap(point -> List.of(point.latNanodegrees(), point.lngNanodegrees()).stream())
             .toList();

@@ -8,7 +8,6 @@ import hotline.flight.FlightAirspace;
 import hotline.flight.FlownRoute;
 import hotline.flight.GridBlocks;
 import hotline.flight.Sortie;
-import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.disclosure.Extents;
 import hotline.line.notice.Notice;
@@ -94,7 +93,7 @@ public final class FlightReader {
     }
   }
 
-  private Tolerances defaultsFor(@Nullable Notice amended) throws IOException {
+  private SortieTolerances.Unstated defaultsFor(@Nullable Notice amended) throws IOException {
     return SortieTolerances.unstated(
         amended == null ? null : amended.versionRef(), store, context.config().tolerances());
   }

@@ -18,7 +18,6 @@ import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.flight.FlightAirspace;
 import hotline.flight.Sortie;
-import hotline.flight.Tolerances;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
@@ -116,10 +115,10 @@ public final class EnteredFlightViews {
 
   /** Returns the tolerances that a route gets unless it states its own, as they are typed. */
   public Map<SortieText.Item, String> unstatedTolerances(@Nullable NoticeRef amended) {
-    return SortieTolerances.write(unstated(amended));
+    return SortieTolerances.write(unstated(amended).values());
   }
 
-  private Tolerances unstated(@Nullable NoticeRef amended) {
+  private SortieTolerances.Unstated unstated(@Nullable NoticeRef amended) {
     try {
       return SortieTolerances.unstated(amended, store, context.config().tolerances());
     } catch (IOException e) {

@@ -9,13 +9,14 @@ import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.RouteReader;
 import hotline.api.input.SortieText;
+import hotline.api.input.SortieText.Item;
 import hotline.api.input.SortieText.Row;
 import hotline.api.request.NoticeRequest;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
-import hotline.flight.Tolerances;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.service.sortie.SortieTolerances.Unstated;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.time.temporal.ChronoUnit;
@@ -44,7 +45,7 @@ final class PlainRoutes {
       boolean isEnteredAfterFlight,
       BandReader bands,
       Terms terms,
-      Tolerances defaults) {
+      Unstated defaults) {
     var reader = new RouteReader(bands);
     boolean isPlain = isPlain(typed, bands.input());
     NoticeRequest.Route request = isPlain ? typed : RouteReader.withoutBrackets(typed);
@@ -70,13 +71,16 @@ final class PlainRoutes {
           parsed.route(),
           Sentence.join(". ", List.of(reader.describeRoute(route), parsed.readBack())));
     }
+    String level =
+        SortieText.parse(List.of(sortie.text())).rows().getLast().find(Item.LEVEL).orElseThrow();
     Sentence flight =
         Sentence.of(
             "notice.route.flight",
             reader.describeRoute(route),
             Micros.toInstant(sortie.startUs()).truncatedTo(ChronoUnit.SECONDS),
             Micros.toInstant(sortie.endUs()).truncatedTo(ChronoUnit.SECONDS),
-            Math.round(route.groundSpeedKnots(times)));
+            Math.round(route.groundSpeedKnots(times)),
+            Sentence.verbatim(level));
     return new VolumeParser.ParsedFlight(
         parsed.route(), flight.followedBy(SortieTolerances.describe(sortie)));
   }

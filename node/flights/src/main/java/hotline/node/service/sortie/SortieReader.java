@@ -22,6 +22,7 @@ import hotline.flight.StayMove;
 import hotline.flight.Tolerances;
 import hotline.line.terms.Terms;
 import hotline.node.base.Micros;
+import hotline.node.service.sortie.SortieTolerances.Unstated;
 import hotline.planner.Displacement;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -67,7 +68,7 @@ public final class SortieReader {
   private final List<Row> rows;
   private final List<Position> positions;
   private final BiFunction<String, String, TimeInterval> intervals;
-  private final Tolerances defaults;
+  private final Unstated defaults;
 
   /**
    * Prepares the reading.
@@ -79,11 +80,11 @@ public final class SortieReader {
       NoticeRequest.Route request,
       BiFunction<String, String, TimeInterval> intervals,
       BandReader bands,
-      @Nullable Tolerances defaults) {
+      @Nullable Unstated defaults) {
     this.request = request;
     this.intervals = intervals;
     this.bands = bands;
-    this.defaults = Objects.requireNonNullElse(defaults, Tolerances.NONE);
+    this.defaults = Objects.requireNonNullElse(defaults, new Unstated(Tolerances.NONE, false));
     SortieText typed = SortieText.parse(request.points());
     positions = new ArrayList<>(typed.positions(bands.input()));
     text = defaults == null ? typed : SortieEnds.grounded(typed, positions, bands.input());
@@ -99,7 +100,7 @@ public final class SortieReader {
       BiFunction<String, String, TimeInterval> intervals,
       BandReader bands,
       Terms terms,
-      Tolerances defaults) {
+      Unstated defaults) {
     Built built =
         new SortieReader(request, intervals, bands, defaults)
             .build(SortieBuilder.Clauses.of(terms));
@@ -372,8 +373,9 @@ public final class SortieReader {
     boolean hasSlowLeg =
         IntStream.range(0, rows.size()).anyMatch(i -> distanceMm(i) > 0 && knots[i] < FAST_KNOTS);
     boolean onlyStays = DoubleStream.of(knots).allMatch(each -> each == 0);
+    boolean hasVertical = hasSlowLeg || onlyStays || defaults.isVerticalKept();
     return SortieTolerances.read(
-        text.options(), hasSlowLeg || onlyStays ? defaults : defaults.withVerticalFeet(0));
+        text.options(), hasVertical ? defaults.values() : defaults.values().withVerticalFeet(0));
   }
 
   private static long rateOf(String text) {

@@ -29,6 +29,14 @@ import org.jspecify.annotations.Nullable;
 public final class SortieTolerances {
   private SortieTolerances() {}
 
+  /**
+   * The tolerances of a route that does not state its own.
+   *
+   * @param isVerticalKept whether the vertical one applies at any speed, because the amended flight
+   *     has it. A party's default applies only to a slow aircraft
+   */
+  public record Unstated(Tolerances values, boolean isVerticalKept) {}
+
   /** Returns the tolerances that some options state, with the given ones for the others. */
   static Tolerances read(Map<Item, String> options, Tolerances unstated) {
     return new Tolerances(
@@ -71,14 +79,15 @@ public final class SortieTolerances {
    * Returns the tolerances of a route that does not state its own. An amended route keeps those
    * that it has, and a new one, or one that replaces an area, gets the party's defaults.
    */
-  public static Tolerances unstated(
+  public static Unstated unstated(
       @Nullable NoticeRef amended, PrivateStore store, Tolerances defaults) throws IOException {
     if (amended == null) {
-      return defaults;
+      return new Unstated(defaults, false);
     }
     FlownRoute stored = store.ownAirspace(amended).flown();
     if (stored.sortie() != null) {
-      return keptBy(stored.sortie(), defaults);
+      return new Unstated(
+          keptBy(stored.sortie(), defaults), optionsOf(stored.sortie()).containsKey(Item.VERTICAL));
     }
     boolean isRoute =
         stored.volumes().stream().anyMatch(each -> each.path() != null)
@@ -87,7 +96,7 @@ public final class SortieTolerances {
                 .findRequest(amended)
                 .map(NoticeRequest.Declare::route)
                 .isPresent();
-    return isRoute ? Tolerances.NONE : defaults;
+    return new Unstated(isRoute ? Tolerances.NONE : defaults, false);
   }
 
   /**

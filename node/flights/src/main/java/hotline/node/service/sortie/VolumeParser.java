@@ -21,11 +21,11 @@ import hotline.api.request.NoticeRequest;
 import hotline.flight.FlownRoute;
 import hotline.flight.Sortie;
 import hotline.flight.SortieBuilder;
-import hotline.flight.Tolerances;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.terms.Terms;
 import hotline.node.message.PlaceText;
 import hotline.node.service.common.LongEdges;
+import hotline.node.service.sortie.SortieTolerances.Unstated;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class VolumeParser {
    * @param defaults the tolerances of a route that does not state its own
    */
   public static ParsedFlight parseFlight(
-      NoticeRequest.Declare request, BandReader bands, Terms terms, Tolerances defaults) {
+      NoticeRequest.Declare request, BandReader bands, Terms terms, Unstated defaults) {
     List<NoticeRequest.Volume> entered = request.volumes();
     boolean isEnteredAfterFlight = Boolean.TRUE.equals(request.enteredLater());
     NoticeRequest.Route route = request.route();
@@ -97,7 +97,7 @@ public final class VolumeParser {
       boolean isEnteredAfterFlight,
       BandReader bands,
       Terms terms,
-      Tolerances defaults) {
+      Unstated defaults) {
     InputReader input = bands.input();
     boolean hasLegs = RouteReader.hasLegs(route.points()) && !PlainRoutes.isPlain(route, input);
     ParsedFlight parsed =

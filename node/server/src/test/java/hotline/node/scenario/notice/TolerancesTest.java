@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -184,6 +185,27 @@ class TolerancesTest {
     assertThat(wideVolumes).isNotEqualTo(preciseVolumes);
     assertThat(volumesOf(wide)).isEqualTo(wideVolumes);
     assertThat(volumesOf(precise)).isEqualTo(preciseVolumes);
+  }
+
+  @Test
+  void fastFlightKeepsTheVerticalToleranceThatItStated() {
+    Function<String, NoticeRequest.Route> route =
+        items ->
+            new NoticeRequest.Route(
+                List.of(place(0, 0) + items, place(0, 60)),
+                "9000 ft AMSL",
+                null,
+                null,
+                start(),
+                null,
+                "300 kt");
+    var request = NoticeRequest.Declare.builder("transit").label("FAST");
+    String flight = line.declare(NORTH, request.route(route.apply(" [vertical 600 ft]")).build());
+    List<FlightViews.Volume> stated = volumesOf(flight);
+
+    var _ = line.press(NORTH, request.entity(flight).route(route.apply("")).build());
+
+    assertThat(volumesOf(flight)).isEqualTo(stated);
   }
 
   private static void setDefaults(Tolerances defaults) throws IOException {
