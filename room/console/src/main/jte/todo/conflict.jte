@@ -30,6 +30,8 @@
   </p>
   @if(conflict.horizontalMm() != null && conflict.verticalFeet() != null)
     <dl class="facts whole">@template.part.fact(page.text("field.closest"), Format.isolateValue(Format.describeClosestApproach(conflict)))</dl>
+  @elseif(conflict.closestAt() != null)
+    <p>${text.missDistance()}</p>
   @endif
   @if(conflict.marginsOnly() || conflict.pathsKeepMinima())<p class="note">@template.sideview.conflictReason(page, conflict, showsMinima = false)</p>@endif
   @if(asksFirst)@template.sideview.ask(page, profile, "btn", unable)@endif

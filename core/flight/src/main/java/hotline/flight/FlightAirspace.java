@@ -177,6 +177,20 @@ public record FlightAirspace(
         : rate;
   }
 
+  /**
+   * Returns whether the flight is a sortie with blocks, to which the rule of {@link OwnPair}
+   * applies. One that has only paths keeps its shape in a move, and is compared by its paths.
+   */
+  public boolean isSortieWithBlocks() {
+    return flown.sortie() != null && flown.volumes().stream().anyMatch(it -> it.path() == null);
+  }
+
+  /** Returns the least margin of time in the volumes of an exact sortie, and otherwise 0. */
+  long timeMarginUs() {
+    Sortie sortie = flown.sortie();
+    return sortie == null || isBroad() ? 0 : sortie.assumptions().timeMarginUs();
+  }
+
   /** Returns this flight as another party can know it. */
   public FlightAirspace withoutRoute() {
     return isBroad() ? ofBlocks(declared, List.of()) : this;

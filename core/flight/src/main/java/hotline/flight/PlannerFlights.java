@@ -39,6 +39,11 @@ public final class PlannerFlights {
     }
 
     @Override
+    public long timeMarginUs() {
+      return airspace.timeMarginUs();
+    }
+
+    @Override
     public Optional<Shape> afterChangeOf(long feet) {
       return airspace
           .moved(new Displacement(feet, 0), fromUs)
@@ -82,7 +87,9 @@ public final class PlannerFlights {
             ? airborneAtUs.getAsLong() - Math.max(0, delayUs)
             : Sortie.BEFORE_FLIGHT_US;
     boolean keepsShape =
-        airspace.flown().sortie() == null
+        (airborneAtUs.isPresent()
+                ? airspace.flown().sortie() == null
+                : !airspace.isSortieWithBlocks())
             && !(airspace.isBroad()
                 && airspace.declared().stream().anyMatch(PlannerFlights::hasLowestFloor));
     return new OwnFlight<>(

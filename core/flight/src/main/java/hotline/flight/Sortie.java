@@ -224,7 +224,16 @@ public record Sortie(
     return leg.reference == Reference.TOLERANT_ALTITUDE ? tolerances().verticalFeet() : 0;
   }
 
-  private Tolerances tolerances() {
+  /** Returns the planned position on a straight leg. */
+  Position positionAt(int index, long timeUs) {
+    Leg leg = legs.get(index);
+    Position from = index == 0 ? origin : legs.get(index - 1).place;
+    double flown = Math.clamp((double) (timeUs - leg.startUs) / (leg.endUs - leg.startUs), 0, 1);
+    return from.toward(
+        from.initialBearingMillidegrees(leg.place), Math.round(flown * from.distanceMm(leg.place)));
+  }
+
+  Tolerances tolerances() {
     return Objects.requireNonNullElse(assumptions.tolerances, Tolerances.NONE);
   }
 

@@ -1,7 +1,6 @@
 package hotline.flight;
 
 import hotline.airspace.Circle;
-import hotline.airspace.Position;
 import hotline.airspace.TimeInterval;
 import hotline.airspace.Volume;
 import hotline.airspace.typed.EarthSurface;
@@ -170,19 +169,8 @@ public final class SortiePerformance implements Performance {
     return piece.level().volume().footprint() instanceof Circle
         ? steps
         : steps
-            .filter(step -> place.contains(positionAt(piece, timeOf(step))))
+            .filter(step -> place.contains(sortie.positionAt(piece.leg(), timeOf(step))))
             .flatMap(step -> stepsBetween(timeOf(step - 1), timeOf(step + 1)));
-  }
-
-  /** Returns the planned position on the straight leg of a piece. */
-  private Position positionAt(Piece piece, long timeUs) {
-    Leg leg = sortie.legs().get(piece.leg());
-    Position from = piece.leg() == 0 ? sortie.origin() : sortie.legs().get(piece.leg() - 1).place();
-    double flown =
-        Math.clamp((double) (timeUs - leg.startUs()) / (leg.endUs() - leg.startUs()), 0, 1);
-    return from.toward(
-        from.initialBearingMillidegrees(leg.place()),
-        Math.round(flown * from.distanceMm(leg.place())));
   }
 
   /** Returns the greatest reach that the aircraft can have at each step. */

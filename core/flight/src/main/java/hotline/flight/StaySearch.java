@@ -166,6 +166,7 @@ public final class StaySearch {
   /** The other parties' flights that one route meets after each change of time. */
   private final class Outlook {
     private final KnownTraffic.Comparison comparison;
+    private final boolean needsGap;
     private final Map<Long, List<NoticeRef>> conflictsByChange = new HashMap<>();
     private final Map<Integer, Double> chancesIfOtherMayBeLate;
     private final Map<Integer, Double> chancesOtherwise;
@@ -174,6 +175,7 @@ public final class StaySearch {
       comparison =
           traffic.compare(
               flight, spreadUs + LateTakeOffs.DELAY_MAX_US, Finding::isDeclaredConflict);
+      needsGap = flight.airspace().timeMarginUs() < GAP_US;
       boolean mayOwnBeLate = mayBeLate.test(flight.ref());
       chancesIfOtherMayBeLate =
           LateTakeOffs.chanceByStep(mayOwnBeLate, true, LateTakeOffs.MINUTE_US);
@@ -187,7 +189,7 @@ public final class StaySearch {
 
     /** Returns the conflicts after a change of time, and those to which it leaves no gap. */
     List<NoticeRef> conflictsAround(long us) {
-      return (us == 0 ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
+      return (us == 0 || !needsGap ? Stream.of(us) : Stream.of(us - GAP_US, us, us + GAP_US))
           .flatMap(each -> conflictsAfter(each).stream())
           .distinct()
           .toList();

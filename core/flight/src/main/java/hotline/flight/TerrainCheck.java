@@ -6,6 +6,7 @@ import hotline.airspace.FlightPath;
 import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
+import hotline.airspace.Volume;
 import hotline.airspace.typed.EarthSurface;
 import hotline.airspace.typed.EarthSurface.Ground;
 import hotline.flight.Sortie.Reference;
@@ -16,7 +17,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -30,6 +34,10 @@ import org.jspecify.annotations.Nullable;
  * limits how low a flight may be sent. It is never an obstruction, because most low flights are
  * below it. Where there is no estimate either, the limit is FL180.
  *
+ * <p>A pilot in a valley does not use the whole width of a corridor. Terrain therefore obstructs a
+ * leg of at most the default width only within 2.5 NM of its centre line. A level that the node
+ * advises must clear the whole width.
+ *
  * <p>A sortie's climbs from the ground and descents to it are not compared. A flight level is taken
  * as an altitude in the standard atmosphere. Instances are immutable.
  */
@@ -42,6 +50,8 @@ public final class TerrainCheck {
 
   /** The greatest height of sea level above the ellipsoid anywhere, rounded up. */
   private static final long SEA_LEVEL_MAX_FEET = 300;
+
+  private static final long OBSTRUCTED_HALF_WIDTH_MM = Tolerances.DEFAULT.widthMm() / 4;
 
   /** How much the height of a recorded path may vary while the aircraft keeps its level. */
   private static final long LEVEL_RANGE_FEET = 200;
@@ -65,6 +75,7 @@ public final class TerrainCheck {
    * @param seaFeet the height of sea level in the datum of the volume
    * @param dipFeet how much lower the aircraft may be on its way from or to another level
    * @param ground null if any of it is unknown
+   * @param centre the same part near its centre line, or null if its whole width can be obstructed
    * @param topFeet the highest that the ground is known or estimated to be, or null if neither
    */
   private record Part(
@@ -76,7 +87,13 @@ public final class TerrainCheck {
       long seaFeet,
       long dipFeet,
       @Nullable Ground ground,
+      @Nullable Part centre,
       @Nullable Long topFeet) {
+    Part withCentre(Part near) {
+      return new Part(
+          leg, reference, exact, toleranceFeet, heights, seaFeet, dipFeet, ground, near, topFeet);
+    }
+
     boolean isPressure() {
       return heights.datum() == Datum.STANDARD_PRESSURE;
     }
@@ -87,6 +104,9 @@ public final class TerrainCheck {
     }
 
     boolean isBelowTerrain() {
+      if (centre != null) {
+        return centre.isBelowTerrain();
+      }
       if (ground == null
           || topFeet == null
           || (exact.path() != null && depthFeet() > LEVEL_RANGE_FEET)) {
@@ -157,18 +177,36 @@ public final class TerrainCheck {
       for (Sortie.Piece piece : sortie.pieces()) {
         Sortie.Leg leg = sortie.legs().get(piece.leg());
         if (!leg.isOnGround()) {
+          long toleranceFeet = sortie.verticalFeet(leg);
+          long dipFeet = dipsFeet.applyAsLong(piece);
+          Function<ExactVolume, Part> toPart =
+              it -> partOf(piece.leg(), leg.reference(), it, toleranceFeet, dipFeet, earth);
+          Part whole = toPart.apply(piece.level());
           parts.add(
-              partOf(
-                  piece.leg(),
-                  leg.reference(),
-                  piece.level(),
-                  sortie.verticalFeet(leg),
-                  dipsFeet.applyAsLong(piece),
-                  earth));
+              whole.isBelowTerrain()
+                  ? centreOf(sortie, piece).map(toPart).map(whole::withCentre).orElse(whole)
+                  : whole);
         }
       }
     }
     return new TerrainCheck(parts, datumMarginFeet);
+  }
+
+  /** Returns the part of a piece that terrain can obstruct, or empty if that is all of it. */
+  private static Optional<ExactVolume> centreOf(Sortie sortie, Sortie.Piece piece) {
+    Volume volume = piece.level().volume();
+    long widthMm = sortie.tolerances().widthMm();
+    if (volume.footprint() instanceof Circle
+        || widthMm <= 2 * OBSTRUCTED_HALF_WIDTH_MM
+        || widthMm > Tolerances.DEFAULT.widthMm()) {
+      return Optional.empty();
+    }
+    List<Position> line =
+        List.of(
+            sortie.positionAt(piece.leg(), piece.startUs()),
+            sortie.positionAt(piece.leg(), piece.endUs()));
+    Outline strip = Outline.around(line, OBSTRUCTED_HALF_WIDTH_MM);
+    return Optional.of(new ExactVolume(new Volume(strip, volume.heights(), volume.times()), null));
   }
 
   private static Part partOf(
@@ -199,6 +237,7 @@ public final class TerrainCheck {
         seaFeet,
         dipFeet,
         ground,
+        null,
         findTopFeet(earth, ground, footprint));
   }
 
@@ -261,7 +300,8 @@ public final class TerrainCheck {
    */
   public List<Obstruction> obstructions() {
     Map<Integer, Obstruction> byLeg = new LinkedHashMap<>();
-    for (Part each : parts) {
+    for (Part whole : parts) {
+      Part each = Objects.requireNonNullElse(whole.centre(), whole);
       Ground ground = each.ground();
       if (ground != null && each.isBelowTerrain()) {
         byLeg.merge(

@@ -13,6 +13,7 @@ import hotline.line.terms.TermsDefaults;
 import hotline.text.BadInput;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,12 +69,16 @@ class TerrainCheckTest {
   }
 
   private static SortieBuilder from(double lng) {
+    return from(at(lng), Tolerances.NONE);
+  }
+
+  private static SortieBuilder from(Position origin, Tolerances tolerances) {
     return new SortieBuilder(
         new BandReader(new InputReader(START_US, List.of(), DATUM_MARGIN_FEET), EARTH, 100),
         new SortieBuilder.Clauses(
             TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-        new SortieBuilder.Options(2_000, Tolerances.NONE, false),
-        at(lng),
+        new SortieBuilder.Options(2_000, tolerances, false),
+        origin,
         START_US);
   }
 
@@ -112,6 +117,23 @@ class TerrainCheckTest {
           .extracting(TerrainCheck.Obstruction::groundFeet)
           .isEqualTo(isObstructed ? List.of(11_155L) : List.of());
     }
+  }
+
+  /** The summit has a radius of about half a mile. */
+  @ParameterizedTest
+  @CsvSource({"10, 2, true", "10, 4, false", "20, 4, true"})
+  void summitAtTheEdgeOfADefaultCorridorOnlyLimitsADescent(
+      long widthNm, long besideNm, boolean isObstructed) {
+    Position abeam = at(8).toward(0, besideNm * 1_852_000);
+    var tolerances = new Tolerances(widthNm * 1_852_000, Tolerances.DEFAULT.margin(), 1_000);
+    Function<String, TerrainCheck> passingAt =
+        level ->
+            check(
+                from(abeam.toward(270_000, 20_000_000), tolerances)
+                    .flyTo(1, abeam.toward(90_000, 20_000_000), Level.of(level), 120));
+
+    assertThat(passingAt.apply("9000 ft AMSL").obstructions()).hasSize(isObstructed ? 1 : 0);
+    assertThat(passingAt.apply("FL160").descentMaxFeet()).isBetween(2_000L, 2_999L);
   }
 
   @Test

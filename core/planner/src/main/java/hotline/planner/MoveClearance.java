@@ -39,9 +39,14 @@ final class MoveClearance<K> {
             .map(Rejection::reason);
   }
 
-  /** Returns whether a move in time clears another party's flight, but by less than the gap. */
+  /**
+   * Returns whether a move in time clears another party's flight, but by less than the gap. A
+   * flight needs no gap if its volumes contain a margin that is as long.
+   */
   boolean leavesNoGap(OwnFlight<K> flight, Displacement move) {
+    Rebuilder rebuilder = flight.rebuilder();
     if (move.us() == 0
+        || (rebuilder != null && rebuilder.timeMarginUs() >= GAP_US)
         || !flight.constraints().usableMovesOnly()
         || hasOnlyPaths(flight.declared())) {
       return false;

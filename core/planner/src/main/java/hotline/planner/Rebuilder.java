@@ -35,4 +35,9 @@ public interface Rebuilder {
 
   /** Returns the slowest rate at which the flight climbs and descends. */
   long slowestFeetPerMinute();
+
+  /**
+   * Returns how early or late the aircraft may at least be, and still be in its declared volumes.
+   */
+  long timeMarginUs();
 }

@@ -33,8 +33,9 @@ import java.util.stream.Stream;
  */
 public final class AgreedLevels {
   /**
-   * How long a block of a longer flight must last to leave its aircraft a choice of level. A climb
-   * or descent is declared as short blocks, in which that choice depends on the rates.
+   * How long a block of a longer flight must last to leave its aircraft a choice of level, apart
+   * from its margins of time. A climb or descent is declared as short blocks, in which that choice
+   * depends on the rates.
    */
   private static final long FREE_BLOCK_MIN_US = 10 * MINUTE_US;
 
@@ -265,7 +266,9 @@ public final class AgreedLevels {
 
   private boolean leavesChoice(Flight flight, ExactVolume volume) {
     TimeInterval times = volume.volume().times();
-    return times.endUs() - times.startUs() >= FREE_BLOCK_MIN_US
+    long durationUs = times.endUs() - times.startUs();
+    return (durationUs >= FREE_BLOCK_MIN_US
+            && durationUs - 2 * check.extraMarginUs(flight, volume) >= FREE_BLOCK_MIN_US)
         || (check.isRoundedTo(times.startUs(), flight.times().startUs())
             && check.isRoundedTo(times.endUs(), flight.times().endUs()));
   }

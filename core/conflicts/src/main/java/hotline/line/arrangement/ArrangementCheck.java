@@ -11,6 +11,7 @@ import hotline.line.base.EntityId;
 import hotline.line.commitment.ExactVolume;
 import hotline.line.message.Arrangement;
 import hotline.line.message.Arrangement.Region;
+import hotline.line.planning.CorridorPieces;
 import hotline.line.terms.Terms;
 import java.util.List;
 import java.util.Map;
@@ -158,7 +159,7 @@ public record ArrangementCheck(
                   TimeInterval times = each.volume().times();
                   return each.path() == null && isRoundedTo(times.endUs(), flight.times().endUs())
                       ? times.startUs() + 1
-                      : times.endUs() - overlapOfLegsUs(each);
+                      : times.endUs() - overlapOfLegsUs(flight, each);
                 }))
         .max()
         .orElseThrow();
@@ -176,7 +177,7 @@ public record ArrangementCheck(
                           && isRoundedTo(times.startUs(), flight.times().startUs())
                           && !(flight.isAirborne() && liesWithin(each, region))
                       ? times.endUs() - 1
-                      : times.startUs() + overlapOfLegsUs(each);
+                      : times.startUs() + overlapOfLegsUs(flight, each);
                 }))
         .min()
         .orElseThrow();
@@ -192,8 +193,18 @@ public record ArrangementCheck(
   }
 
   /** Returns for how long a volume overlaps its neighbour, each of which has a buffer in time. */
-  private long overlapOfLegsUs(ExactVolume volume) {
-    return 2 * volume.timeBufferUs(terms.separation().bufferTimeUs());
+  private long overlapOfLegsUs(Flight flight, ExactVolume volume) {
+    return 2
+        * (volume.timeBufferUs(terms.separation().bufferTimeUs()) + extraMarginUs(flight, volume));
+  }
+
+  /** Returns by how much the margin of time in a block exceeds the buffer of the terms. */
+  long extraMarginUs(Flight flight, ExactVolume volume) {
+    if (volume.path() != null) {
+      return 0;
+    }
+    var pieces = new CorridorPieces(flight.volumes().stream().map(ExactVolume::volume).toList());
+    return Math.max(0, pieces.marginUs(volume.volume()) - terms.separation().bufferTimeUs());
   }
 
   /**

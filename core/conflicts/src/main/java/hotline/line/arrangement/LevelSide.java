@@ -36,7 +36,7 @@ public record LevelSide(
     HeightBand band = volume.volume().heights();
     return volume.path() != null
         ? leastReachIn(volume)
-        : reachOf(band.datum(), isHigh ? band.ceiling() : band.floor())
+        : reachOf(band.datum(), isHigh ? band.highest() : band.floor())
             - (isAboveSea && !band.datum().isInFeet() ? allowanceFeet : 0);
   }
 
@@ -45,7 +45,7 @@ public record LevelSide(
     HeightBand band = volume.volume().heights();
     FlightPath path = volume.path();
     if (path == null) {
-      return leastReachBetween(band.datum(), band.floor(), band.ceiling());
+      return leastReachBetween(band.datum(), band.floor(), band.highest());
     }
     LongSummaryStatistics flown =
         path.points().stream().mapToLong(PathPoint::height).summaryStatistics();

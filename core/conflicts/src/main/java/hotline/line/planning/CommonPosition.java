@@ -44,6 +44,12 @@ final class CommonPosition {
    */
   private static Position meanIfInsideBothElseFirst(
       List<Position> positions, Footprint one, Footprint other) {
+    Position middle = meanOf(positions);
+    return one.contains(middle) && other.contains(middle) ? middle : positions.getFirst();
+  }
+
+  /** Returns the mean latitude and longitude of some positions that are close together. */
+  static Position meanOf(List<Position> positions) {
     Position first = positions.getFirst();
     double lat = 0;
     double lng = 0;
@@ -51,8 +57,7 @@ final class CommonPosition {
       lat += (double) position.latNanodegrees() / positions.size();
       lng += eastwardOffsetNanodegrees(first, position) / positions.size();
     }
-    Position middle = toPosition(lat, first.lngNanodegrees() + lng);
-    return one.contains(middle) && other.contains(middle) ? middle : first;
+    return toPosition(lat, first.lngNanodegrees() + lng);
   }
 
   private static Stream<Position> candidatePositions(Footprint footprint) {

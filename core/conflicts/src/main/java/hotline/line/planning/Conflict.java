@@ -20,9 +20,12 @@ import org.jspecify.annotations.Nullable;
  * @param datumsDiffer whether heights in different datums were compared using the terms' margin;
  *     this must be stated wherever the conflict is shown
  * @param place where to show the conflict on a map: the midpoint of the closest approach if it lies
- *     in both volumes, and otherwise a position in or near both of the first conflicting volumes
+ *     in both volumes, or else the {@link ExpectedMeeting}, or else a position in or near both of
+ *     the first conflicting volumes
  * @param closest the closest approach of the flight paths; null if either notice has no path or the
  *     paths do not overlap in time
+ * @param expectedUs the time of the {@link ExpectedMeeting}; null if there is none, or if the
+ *     closest approach is known
  * @param minima the largest minima under which volumes conflict; null if an earlier release stored
  *     the conflict
  * @param marginsOnly whether the known paths keep the minima even if either aircraft is early or
@@ -38,6 +41,7 @@ public record Conflict(
     boolean datumsDiffer,
     Position place,
     @Nullable ClosestApproach closest,
+    @Nullable Long expectedUs,
     AgreedMinima.@Nullable Applied minima,
     boolean marginsOnly,
     List<TimeInterval> meetings) {
@@ -53,6 +57,16 @@ public record Conflict(
   /** Returns this conflict as it stands while some of the other notice's volumes are unknown. */
   public Conflict withUnknownVolumes() {
     return new Conflict(
-        own, other, times, heights, datumsDiffer, place, closest, minima, false, meetings);
+        own,
+        other,
+        times,
+        heights,
+        datumsDiffer,
+        place,
+        closest,
+        expectedUs,
+        minima,
+        false,
+        meetings);
   }
 }

@@ -37,7 +37,18 @@ final class ConflictBuilder {
 
   /** Two volumes in conflict, and the interval during which both may be occupied. */
   private record VolumePair(
-      Volume own, Volume other, TimeInterval times, AgreedMinima.Applied applied) {
+      DeclaredVolume ours,
+      DeclaredVolume theirs,
+      TimeInterval times,
+      AgreedMinima.Applied applied) {
+    Volume own() {
+      return ours.volume();
+    }
+
+    Volume other() {
+      return theirs.volume();
+    }
+
     long startUs() {
       return times.startUs();
     }
@@ -53,15 +64,18 @@ final class ConflictBuilder {
      */
     HeightBand conflictHeights() {
       long verticalMinimumFeet = applied.minima().verticalFeet();
-      HeightBand ownHeights = own.heights();
+      HeightBand ownHeights = own().heights();
       if (datumsDiffer()) {
         return ownHeights;
       }
       Datum datum = ownHeights.datum();
-      long floor = Math.max(ownHeights.floor(), other.heights().floor());
-      long ceiling = Math.min(ownHeights.ceiling(), other.heights().ceiling());
-      if (floor < ceiling) {
-        return new HeightBand(datum, floor, ceiling);
+      long floor = Math.max(ownHeights.floor(), other().heights().floor());
+      long ceiling = Math.min(ownHeights.highest(), other().heights().highest());
+      boolean isOneLevel =
+          floor == ceiling
+              && (ownHeights.ceiling() > ceiling && other().heights().ceiling() > ceiling);
+      if (floor < ceiling || isOneLevel) {
+        return new HeightBand(datum, floor, Math.max(ceiling, floor + 1));
       }
       long halfVerticalMinimum =
           datum.isInFeet()
@@ -74,11 +88,11 @@ final class ConflictBuilder {
     }
 
     boolean datumsDiffer() {
-      return own.heights().datum() != other.heights().datum();
+      return own().heights().datum() != other().heights().datum();
     }
 
     boolean bothContain(Position position) {
-      return own.footprint().contains(position) && other.footprint().contains(position);
+      return own().footprint().contains(position) && other().footprint().contains(position);
     }
   }
 
@@ -86,8 +100,8 @@ final class ConflictBuilder {
     bothFollowPaths &= ownVolume.path() != null && otherVolume.path() != null;
     conflictingPairs.add(
         new VolumePair(
-            ownVolume.volume(),
-            otherVolume.volume(),
+            ownVolume,
+            otherVolume,
             ownVolume.times().common(otherVolume.times()).orElseThrow(),
             ownVolume.minimaWith(otherVolume, 0)));
   }
@@ -106,6 +120,9 @@ final class ConflictBuilder {
             .reduce(AgreedMinima.Applied::larger)
             .orElseThrow();
     ClosestApproach closest = findClosestApproach(applied.minima()).orElse(null);
+    var estimate = new ExpectedMeeting(own.volumes(), other.volumes());
+    conflictingPairs.forEach(pair -> estimate.add(pair.ours(), pair.theirs(), pair.times()));
+    Optional<ExpectedMeeting.Point> expected = estimate.find();
     return new Conflict(
         own.notice(),
         other.notice(),
@@ -116,9 +133,11 @@ final class ConflictBuilder {
         conflictingPairs.stream().anyMatch(VolumePair::datumsDiffer),
         Optional.ofNullable(closest)
             .flatMap(this::findMidpointInsideBothVolumes)
+            .or(() -> expected.map(ExpectedMeeting.Point::position))
             .orElseGet(
                 () -> CommonPosition.find(first.own().footprint(), first.other().footprint())),
         closest,
+        closest == null ? expected.map(ExpectedMeeting.Point::timeUs).orElse(null) : null,
         applied,
         bothFollowPaths
             && TimeMargins.keepPathsApart(own.volumes(), other.volumes(), agreedBufferUs),

@@ -206,13 +206,15 @@ public final class ConflictJournal implements Closeable {
     NoticeRef own = new NoticeRef(new EntityId(row.getBytes(1)), row.getLong(2));
     NoticeRef other = new NoticeRef(new EntityId(row.getBytes(4)), row.getLong(5));
     AgreedMinima.Applied minima =
-        decodeTuple(row.getBytes(12), ENCODED_MINIMA_BYTES_MAX, 5, ConflictJournal::decodeMinima);
+        decodeTuple(
+            row.getBytes(12), ENCODED_MINIMA_BYTES_MAX, 5, 5, ConflictJournal::decodeMinima);
     boolean marginsOnly = row.getInt(13) != 0;
     Conflict lastConflict =
         decodeTuple(
             row.getBytes(10),
             ENCODED_CONFLICT_BYTES_MAX,
             9,
+            10,
             fields -> decodeConflict(own, other, fields, minima, marginsOnly));
     int stateCode = row.getInt(8);
     ConflictAssessment assessment =
@@ -233,17 +235,19 @@ public final class ConflictJournal implements Closeable {
   }
 
   private static CborArray encode(Conflict conflict) {
-    return CborArray.builder()
-        .add(conflict.times().startUs())
-        .add(conflict.times().endUs())
-        .add(conflict.heights().datum().code())
-        .add(conflict.heights().floor())
-        .add(conflict.heights().ceiling())
-        .add(conflict.datumsDiffer() ? 1 : 0)
-        .add(conflict.place().latNanodegrees())
-        .add(conflict.place().lngNanodegrees())
-        .addOrNull(Optional.ofNullable(conflict.closest()), ConflictJournal::encode)
-        .build();
+    CborArray.Builder fields =
+        CborArray.builder()
+            .add(conflict.times().startUs())
+            .add(conflict.times().endUs())
+            .add(conflict.heights().datum().code())
+            .add(conflict.heights().floor())
+            .add(conflict.heights().ceiling())
+            .add(conflict.datumsDiffer() ? 1 : 0)
+            .add(conflict.place().latNanodegrees())
+            .add(conflict.place().lngNanodegrees())
+            .addOrNull(Optional.ofNullable(conflict.closest()), ConflictJournal::encode);
+    Long expectedUs = conflict.expectedUs();
+    return (expectedUs == null ? fields : fields.add(expectedUs)).build();
   }
 
   private static CborArray encode(ClosestApproach closest) {
@@ -273,13 +277,18 @@ public final class ConflictJournal implements Closeable {
 
   /** Returns the decoded value of a column, or null if the column is null or damaged. */
   private static <T> @Nullable T decodeTuple(
-      byte @Nullable [] bytes, int bytesMax, int size, Function<Fields, T> decoder) {
+      byte @Nullable [] bytes,
+      int bytesMax,
+      int sizeMin,
+      int sizeMax,
+      Function<Fields, T> decoder) {
     if (bytes == null) {
       return null;
     }
     Decoded<T> decoded =
         CborReader.read(bytes, bytesMax)
-            .then((CborValue value) -> Field.decode(value, field -> field.tuple(size, decoder)));
+            .then((CborValue value) ->
+                Field.decode(value, field -> field.tuple(sizeMin, sizeMax, decoder)));
     return decoded instanceof Decoded.Value<T>(T value) ? value : null;
   }
 
@@ -308,6 +317,7 @@ public final class ConflictJournal implements Closeable {
         fields
             .nullable(8, field -> field.tuple(8, ConflictJournal::decodeClosestApproach))
             .orElse(null),
+        fields.has(9) ? Long.valueOf(readLong(fields, 9)) : null,
         minima,
         marginsOnly,
         List.of(times));

@@ -52,6 +52,7 @@ class ConflictTrackerTest {
         new Position(0, 0),
         null,
         null,
+        null,
         false,
         List.of(extent.times()));
   }

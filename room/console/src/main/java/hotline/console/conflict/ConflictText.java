@@ -10,6 +10,8 @@ import hotline.console.page.Html;
 import hotline.console.page.PageContext;
 import hotline.console.present.LevelText;
 import hotline.console.present.PlaceName;
+import hotline.console.present.SortieLegs;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Describes a conflict, for the to-do list, the map, the side view and every table. */
@@ -55,11 +57,19 @@ public record ConflictText(PageContext page, Conflict conflict) {
         Format.isolateValue(theirs));
   }
 
-  /** Returns how closely the two flights pass each other, or nothing if that is not known. */
+  /** Returns how closely the two flights pass, or else when they are expected to meet, if known. */
   public Html missDistance() {
     return conflict.horizontalMm() == null || conflict.verticalFeet() == null
-        ? Html.empty()
+        ? expectedTime()
         : page.text("conflict.miss-distance", Format.describeClosestApproach(conflict));
+  }
+
+  private Html expectedTime() {
+    Instant at = conflict.closestAt();
+    return at == null
+        ? Html.empty()
+        : page.text(
+            "conflict.expected", Format.isolateValue(SortieLegs.minuteOf(at.plusSeconds(30))));
   }
 
   /** Returns the levels of the two flights where they meet. */

@@ -38,6 +38,7 @@ import hotline.safetynet.picture.TrafficPicture;
 import hotline.text.Sentence;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -326,7 +327,7 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         Micros.toInstant(endUs),
         PlaceText.describeBand(heights),
         place,
-        closestApproach == null ? null : Micros.toInstant(closestApproach.timeUs()),
+        exact == null ? null : closestAt(exact),
         closestApproach == null ? null : closestApproach.horizontalMm(),
         closestApproach == null ? null : closestApproach.verticalFeet(),
         id.map(StatementId::toString).orElse(null),
@@ -356,6 +357,12 @@ public final class ConflictViews implements LineQueries.ConflictQueries {
         answer.isPresent(),
         isOpen && declared.filter(this::isOnlyOursOnGround).isPresent(),
         accepted.contains(pairState.own(), pairState.other()));
+  }
+
+  private static @Nullable Instant closestAt(Conflict conflict) {
+    ClosestApproach closest = conflict.closest();
+    Long timeUs = closest == null ? conflict.expectedUs() : Long.valueOf(closest.timeUs());
+    return timeUs == null ? null : Micros.toInstant(timeUs);
   }
 
   private boolean isOnlyOursOnGround(PairState pairState) {

@@ -8,6 +8,8 @@ import hotline.api.input.FlightParts;
 import hotline.api.input.SortieText;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.EnteredSortie;
+import hotline.flight.FlownRoute;
+import hotline.flight.Sortie;
 import hotline.line.commitment.ExactVolume;
 import hotline.node.base.Micros;
 import hotline.node.service.sortie.VolumeViews;
@@ -68,11 +70,17 @@ final class AmendmentWording {
     /**
      * Describes a version.
      *
-     * @param volumes its volumes; not empty
+     * @param route its route; not empty
      * @param entered the flight as it was entered; null if no text describes it
      */
-    static Version of(List<ExactVolume> volumes, @Nullable EnteredFlight entered) {
-      // A move of an airborne flight appends blocks for the change of level.
+    static Version of(FlownRoute route, @Nullable EnteredFlight entered) {
+      // A move of an airborne flight appends blocks for the change of level, and the legs that have
+      // ended keep their level. The last leg of a plain route has its present one.
+      Sortie built = route.sortie();
+      List<ExactVolume> volumes =
+          built != null && entered != null && entered.sortie() == null
+              ? List.of(built.levelVolumes().getLast())
+              : route.volumes();
       List<ExactVolume> paths = volumes.stream().filter(each -> each.path() != null).toList();
       List<ExactVolume> planned = paths.isEmpty() ? volumes : paths;
       Datum datum = planned.getFirst().volume().heights().datum();

@@ -12,6 +12,7 @@ import hotline.api.view.FlightObstacle;
 import hotline.api.view.LevelFinding;
 import hotline.api.view.NoticePreview;
 import hotline.flight.FlightAirspace;
+import hotline.flight.FlownRoute;
 import hotline.flight.life.FlightPhase;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
@@ -360,15 +361,14 @@ public final class GuidanceService implements GuidanceApi, NodeQueries.NoticePre
     long oldest = Math.max(amendments.knownVersion(), current.version() - COMPARED_VERSIONS_MAX);
     List<AmendmentWording.Version> versions = new ArrayList<>();
     for (long version = current.version(); version >= oldest; version--) {
-      List<ExactVolume> volumes =
-          notices.ownAirspace(new NoticeRef(current.entity(), version)).planned().flown().volumes();
-      if (volumes.isEmpty()) {
+      FlownRoute route =
+          notices.ownAirspace(new NoticeRef(current.entity(), version)).planned().flown();
+      if (route.volumes().isEmpty()) {
         return AmendmentWording.Instruction.UNSPECIFIC;
       }
       versions.add(
           AmendmentWording.Version.of(
-              volumes,
-              notices.plannedFlight(new NoticeRef(current.entity(), version)).orElse(null)));
+              route, notices.plannedFlight(new NoticeRef(current.entity(), version)).orElse(null)));
     }
     return AmendmentWording.describe(
         versions.getFirst(),

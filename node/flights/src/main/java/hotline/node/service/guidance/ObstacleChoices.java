@@ -225,7 +225,7 @@ final class ObstacleChoices {
       FlightPath path = each.path();
       Stream<Long> heights =
           path == null
-              ? Stream.of(band.floor(), band.ceiling())
+              ? Stream.of(band.floor(), band.highest())
               : path.points().stream().map(PathPoint::height);
       heights.forEach(height ->
           feet.accept(

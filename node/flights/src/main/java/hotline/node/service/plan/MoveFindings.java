@@ -115,8 +115,7 @@ final class MoveFindings {
             .ownFlights()
             .filter(other -> other.ref().equals(finding.source().notice()))
             .filter(other ->
-                Stream.of(flight.flown(), other)
-                    .anyMatch(it -> it.airspace().flown().sortie() != null))
+                Stream.of(flight.flown(), other).anyMatch(it -> it.airspace().isSortieWithBlocks()))
             .anyMatch(other ->
                 after(move)
                     .filter(moved ->

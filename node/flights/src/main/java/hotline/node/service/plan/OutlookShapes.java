@@ -118,7 +118,7 @@ final class OutlookShapes {
   }
 
   private static Span spanOf(TimeInterval times, HeightBand band) {
-    return spanOf(times, new Heights(band.datum(), band.floor(), band.ceiling()));
+    return spanOf(times, new Heights(band.datum(), band.floor(), band.highest()));
   }
 
   private static Span spanOf(TimeInterval times, Heights heights) {

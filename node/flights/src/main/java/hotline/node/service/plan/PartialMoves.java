@@ -137,8 +137,7 @@ record PartialMoves(FlownFlight flight, KnownTraffic traffic, TrafficCollector c
         .ownFlights()
         .filter(other ->
             finding.kind() == Kind.OWN_FLIGHT && other.ref().equals(finding.source().notice()))
-        .filter(
-            other -> Stream.of(moved, other).anyMatch(it -> it.airspace().flown().sortie() != null))
+        .filter(other -> Stream.of(moved, other).anyMatch(it -> it.airspace().isSortieWithBlocks()))
         .findFirst()
         .map(other ->
             !new OwnPair(moved, other).mayReplace(new OwnPair(flight, other), traffic.nowUs()));
