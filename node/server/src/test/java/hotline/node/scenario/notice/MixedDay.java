@@ -7,6 +7,7 @@ import hotline.api.query.LineApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews;
+import hotline.flight.Tolerances;
 import hotline.line.base.EntityId;
 import hotline.line.base.NoticeRef;
 import hotline.line.commitment.ExactVolume;
@@ -73,6 +74,7 @@ final class MixedDay implements Closeable {
       }
       line.terrainConfig = new TerrainConfig(tiles, 100);
     }
+    line.tolerances = Tolerances.DEFAULT;
     line.start();
     List<Position> corners =
         List.of(
