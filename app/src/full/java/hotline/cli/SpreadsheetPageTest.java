@@ -79,9 +79,25 @@ class SpreadsheetPageTest {
         desk.awaitText("#side-view .side-key", "Highest ground").screenshot("sheet-side-view");
         assertThat(desk.locateAll("#side-view svg .ground polyline").count()).isOne();
         assertTimetableIsCompletedAndItsRemarksAreQuoted(desk);
+        assertLegsBecomeOneFlightAfterTheQuestion(desk);
         assertThat(desk.takeErrors()).isEmpty();
       }
     }
+  }
+
+  private static void assertLegsBecomeOneFlightAfterTheQuestion(OfficerBrowser desk) {
+    desk.navigateTo("/notices/import").click(desk.locateAll("main summary"));
+    desk.fillField(
+        "pasted",
+        """
+        Flight No,Category,Date,ETD (UTC),ETA (UTC),From,To,FL
+        UN4,transit,2030-03-06,06:00,06:30,47.1N 8.1E,47.9N 8.9E,90
+        UN4,transit,2030-03-06,07:00,07:30,47.9N 8.9E,47.1N 8.1E,80
+        """);
+    desk.pressButton("Read the text").awaitText("main", "Do the aircraft take off and land");
+    desk.locateAll("#import-answers select[name=map-ends]").selectOption("ground");
+    desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 1");
+    desk.awaitText(".as-read .selected", "consists of the rows 2, 3");
   }
 
   private static void assertTimetableIsCompletedAndItsRemarksAreQuoted(OfficerBrowser desk) {
@@ -100,6 +116,9 @@ class SpreadsheetPageTest {
     desk.pressButton("Apply to all items").awaitText("#row-counts", "New: 2");
     desk.locateAll("main input[name=keys]").last().scrollIntoViewIfNeeded();
     desk.screenshot("timetable-rows");
+    assertThat(desk.locateAll("main input[name=keys]:checked").count()).isZero();
+    assertThat(desk.textOf("#import-remarks")).contains("Vaccines <b>").doesNotContain("Thursday");
+    desk.pressButton("Accept and remember them").awaitText("#ticked-flights", "1 exact");
     assertThat(desk.locateAll("main tr:has(input[name=keys]:checked)").innerText())
         .contains("UN2", "Vaccines <b>for the clinic");
     desk.awaitText(".as-read .selected", "does not interpret the remark");

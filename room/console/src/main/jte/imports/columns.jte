@@ -19,6 +19,13 @@
       @if(!setting.value().isEmpty())
         @template.part.field(form.withFields(name), name, page.localise(setting.name()), max = 80, preset = setting.value())
       @endif
+    @elseif(setting.name().equals(SpreadsheetViews.REMARKS_SETTING))
+      @if(!setting.value().isEmpty())
+        <label><input type="checkbox" name="${name}" value=""> ${page.text("spreadsheet.forget-remarks")}</label>
+      @endif
+    @elseif(!ImportPage.choiceOptions(page, setting.name()).isEmpty())
+      @template.part.select(form.withFields(name), name, page.word("spreadsheet.ask", setting.name()),
+          ImportPage.choiceOptions(page, setting.name()), preset = setting.value(), none = page.localise("–"))
     @elseif(SortieSetting.POINT.isNamed(setting.name()))
       @template.part.field(form.withFields(name), name, page.localise(SortieSetting.describe(setting.name())), max = 80, preset = setting.value())
     @else

@@ -1,5 +1,6 @@
 package hotline.spreadsheet;
 
+import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -70,8 +71,17 @@ final class Answers {
   private final Map<String, ImportQuestion> questions = new LinkedHashMap<>();
   private final Set<String> used = new TreeSet<>();
 
+  private final Set<String> acceptedRemarks;
+
   Answers(Mapping mapping) {
     this.mapping = mapping;
+    String digests = mapping.values().getOrDefault(SpreadsheetViews.REMARKS_SETTING, "");
+    acceptedRemarks = Set.copyOf(SpreadsheetViews.splitHeadings(digests));
+  }
+
+  /** Returns whether an officer has said that a remark changes no flight. */
+  boolean isAccepted(String remark) {
+    return acceptedRemarks.contains(SpreadsheetViews.digestOf(remark));
   }
 
   List<ImportQuestion> questions() {

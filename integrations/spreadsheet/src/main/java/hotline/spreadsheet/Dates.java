@@ -2,6 +2,7 @@ package hotline.spreadsheet;
 
 import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedTime;
+import hotline.spreadsheet.layout.Weekdays;
 import hotline.text.BadInput;
 import hotline.text.Words;
 import java.time.DayOfWeek;
@@ -40,19 +41,8 @@ final class Dates {
           "nov(?:ember)?|ноя(?:б|бр[ья])?|kas(?:im)?|نوفمبر|تشرين الثاني",
           "dec(?:ember)?|дек(?:абр[ья])?|ara(?:lik)?|ديسمبر|كانون الاول");
 
-  /** The folded names of the days of the week, from Monday. */
-  private static final List<String> WEEKDAYS =
-      List.of(
-          "mon(?:day)?|понедельник|пн|pazartesi|الاثنين",
-          "tue(?:s|sday)?|вторник|вт|sali|الثلاثاء",
-          "wed(?:nesday)?|сред[ау]|ср|carsamba|الاربعاء",
-          "thu(?:rs?|rsday)?|четверг|чт|persembe|الخميس",
-          "fri(?:day)?|пятниц[ау]|пт|cuma|الجمعه",
-          "sat(?:urday)?|суббот[ау]|сб|cumartesi|السبت",
-          "sun(?:day)?|воскресенье|pazar|الاحد");
-
   private static final Pattern MONTH_PATTERN = anyWordOf(MONTHS);
-  private static final Pattern WEEKDAY_PATTERN = anyWordOf(WEEKDAYS);
+  private static final Pattern WEEKDAY_PATTERN = anyWordOf(Weekdays.NAMES);
   private static final Pattern DECORATION_PATTERN =
       Pattern.compile("(?<=\\d)(?:st|nd|rd|th)(?: of)?\\b|(?<=\\d) ?(?:года|г\\.?)(?!\\p{L})|[«»]");
   private static final Pattern TIME_AFTER_DATE_PATTERN =

@@ -4,15 +4,20 @@ import hotline.airspace.Circle;
 import hotline.airspace.Datum;
 import hotline.airspace.Footprint;
 import hotline.airspace.Outline;
+import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.TypedPosition;
 import hotline.api.input.FieldReader;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param movedFeet the total change of level since the volumes were last entered or imported
  * @param movedSeconds the total shift in time since the volumes were last entered or imported
  * @param isBroad whether the latest version, which may have ended, is broad
- * @param sortie the flight as it was entered, if it is a sortie that still has its legs
+ * @param entered the flight as it was entered, if it is a route whose text still denotes it
  */
 public record DeclaredFlight(
     String entity,
@@ -39,7 +44,26 @@ public record DeclaredFlight(
     long movedFeet,
     long movedSeconds,
     boolean isBroad,
-    @Nullable EnteredFlight sortie) {
+    @Nullable EnteredFlight entered) {
+  /** Returns the flight as it was entered, if it is a sortie that still has its legs. */
+  @Nullable EnteredFlight sortie() {
+    return entered == null || entered.sortie() == null ? null : entered;
+  }
+
+  /** Returns whether a route begins or ends at an airfield without a take-off or a landing. */
+  boolean lacksClimb(InputReader input) {
+    return entered != null
+        && entered.sortie() == null
+        && Stream.of(path(entered).getFirst(), path(entered).getLast()).anyMatch(input::isAirfield);
+  }
+
+  private static List<Position> path(EnteredFlight route) {
+    List<Long> latLng = route.routeLatLng();
+    return IntStream.range(0, latLng.size() / 2)
+        .mapToObj(i -> new Position(latLng.get(2 * i), latLng.get(2 * i + 1)))
+        .toList();
+  }
+
   boolean hasEnded() {
     return notice == null && !queued;
   }
@@ -79,7 +103,7 @@ public record DeclaredFlight(
    */
   boolean isEnclosedByItsRow(InputReader input) {
     return notice != null
-        && sortie == null
+        && entered == null
         && (imported == null || amendedByHand || imported.hasSortieText())
         && EnteredVolumes.describe(notice.flownVolumes(), input)
             .filter(EnteredVolumes::isExact)
@@ -94,11 +118,8 @@ public record DeclaredFlight(
     if (notice == null || notice.flownVolumes().isEmpty()) {
       return true;
     }
-    if (sortie != null && row.hasSortieText()) {
-      return row.path(input).stream()
-          .flatMap(each -> Stream.of(each.latNanodegrees(), each.lngNanodegrees()))
-          .toList()
-          .equals(sortie.routeLatLng());
+    if (entered != null && row.route()) {
+      return Set.copyOf(row.path(input)).equals(Set.copyOf(path(entered)));
     }
     List<Footprint> flown =
         notice.flownVolumes().stream()
@@ -124,8 +145,23 @@ public record DeclaredFlight(
     if (notice == null || notice.flownVolumes().isEmpty()) {
       return Optional.empty();
     }
-    if (sortie != null) {
-      return Optional.of(FlightRow.ofSortie(ref(), date(), label(), notice.category(), sortie));
+    if (entered != null && entered.sortie() != null) {
+      return Optional.of(FlightRow.ofSortie(ref(), date(), label(), notice.category(), entered));
+    }
+    if (entered != null && (imported == null || amendedByHand || imported.hasSortieText())) {
+      return Optional.of(
+          new FlightRow(
+              ref(),
+              date(),
+              label(),
+              notice.category(),
+              path(entered).stream().map(TypedPosition::write).toList(),
+              true,
+              "",
+              entered.levels().getFirst(),
+              entered.levels().getLast(),
+              entered.start().truncatedTo(ChronoUnit.SECONDS),
+              entered.end().truncatedTo(ChronoUnit.SECONDS)));
     }
     if (imported == null || amendedByHand || imported.hasSortieText()) {
       String category = notice.category();
@@ -146,15 +182,20 @@ public record DeclaredFlight(
     }
     FlightViews.Volume first = notice.flownVolumes().getFirst();
     Datum datum = first.band().datum();
+    // A corridor has its own floor everywhere but near an airfield.
     String floor =
         FieldReader.formatLevel(
             datum,
-            notice.flownVolumes().stream().mapToLong(v -> v.band().floor()).min().orElseThrow());
+            notice.flownVolumes().stream().mapToLong(v -> v.band().floor()).max().orElseThrow());
     String ceiling =
         FieldReader.formatLevel(
             datum,
             notice.flownVolumes().stream().mapToLong(v -> v.band().ceiling()).max().orElseThrow());
-    if (first.path() != null) {
+    if (entered != null) {
+      // The volumes of a route include its tolerances, which the row must not add a second time.
+      floor = entered.levels().getFirst();
+      ceiling = entered.levels().getLast();
+    } else if (first.path() != null) {
       long level = input.pathPoint(first.path().getFirst(), input.nowUs()).point().height();
       floor = FieldReader.formatLevel(datum, level);
       ceiling = floor;

@@ -3,7 +3,9 @@ package hotline.spreadsheet;
 import hotline.airspace.Outline;
 import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
+import hotline.airspace.typed.Typed;
 import hotline.airspace.typed.TypedDistance;
+import hotline.airspace.typed.TypedHeight;
 import hotline.airspace.typed.TypedPosition;
 import hotline.airspace.typed.TypedRoute;
 import hotline.api.input.SortieText;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param points the centre or corners of an area, the points of a route, or the text of a sortie
  * @param radius the radius of a circle, or half the width of a corridor; otherwise empty
  * @param ceiling equal to {@code floor} for a route at one level
+ * @param sheet identifies the sheet with all its revisions. Only a stored row has it, and not even
+ *     that if it comes from another source or from a release up to 0.11.0
  */
 public record FlightRow(
     String ref,
@@ -38,8 +42,65 @@ public record FlightRow(
     String floor,
     String ceiling,
     Instant start,
-    Instant end) {
+    Instant end,
+    @Nullable String sheet) {
   private static final long CORRIDOR_LEG_MAX_MM = 400_000_000;
+
+  /** The least gradient of a departure procedure, which is also shallower than a usual descent. */
+  private static final double CLIMB_FEET_PER_NM = 200;
+
+  private static final double CLIMB_MIN_NM = 15;
+
+  FlightRow(
+      String ref,
+      LocalDate date,
+      String label,
+      String category,
+      List<String> points,
+      boolean route,
+      String radius,
+      String floor,
+      String ceiling,
+      Instant start,
+      Instant end) {
+    this(ref, date, label, category, points, route, radius, floor, ceiling, start, end, null);
+  }
+
+  FlightRow inSheet(@Nullable String id) {
+    return new FlightRow(
+        ref, date, label, category, points, route, radius, floor, ceiling, start, end, id);
+  }
+
+  /** Returns the row of the same sortie in other words. */
+  FlightRow withText(String text) {
+    return new FlightRow(
+        ref, date, label, category, List.of(text), route, radius, floor, ceiling, start, end);
+  }
+
+  /** Returns a call sign without the differences that typing it twice can produce. */
+  static String comparable(String label) {
+    return label.replaceAll("[\\s-]", "").toUpperCase(Locale.ROOT);
+  }
+
+  boolean isPlainRoute() {
+    return route && radius.isEmpty() && !hasSortieText();
+  }
+
+  /** Returns the number of legs between stops on the ground. */
+  long legCount() {
+    return !hasSortieText()
+        ? 1
+        : 1
+            + SortieText.parse(points).rows().reversed().stream()
+                .skip(1)
+                .filter(each -> each.find(SortieText.Item.LAND).isPresent())
+                .count();
+  }
+
+  /** Returns the points of a stored route, or none if one of its names is no longer known. */
+  List<Position> findPath(InputReader input) {
+    return Typed.of(() -> path(input)).asOptional().orElse(List.of());
+  }
 
   /** Returns the row of a sortie, whose floor, ceiling and end follow from its text. */
   static FlightRow ofSortie(
@@ -107,22 +168,41 @@ public record FlightRow(
 
   /**
    * Returns one volume for an area, or one for each leg of a corridor. Every volume lasts from the
-   * start of the flight to its end.
+   * start of the flight to its end. Near an end at an airfield, a corridor also reaches the ground.
    */
   private List<NoticeRequest.Volume> volumes(InputReader input) {
     if (!route) {
-      return List.of(volume(points, radius.isEmpty() ? null : radius));
+      return List.of(volume(points, radius.isEmpty() ? null : radius, floor));
     }
     List<Position> path = path(input);
+    List<NoticeRequest.Volume> volumes = corridor(path, Long.MAX_VALUE, floor);
+    double feet = NominalBand.of(floor).map(NominalBand::floorFeet).orElse(0.0);
+    long climbMm =
+        Math.round(
+            TypedDistance.NAUTICAL_MILE_MM * Math.max(CLIMB_MIN_NM, feet / CLIMB_FEET_PER_NM));
+    for (List<Position> outward : List.of(path, path.reversed())) {
+      if (!TypedHeight.isSurface(floor) && input.isAirfield(outward.getFirst())) {
+        volumes.addAll(corridor(outward, climbMm, "GND"));
+      }
+    }
+    return volumes;
+  }
+
+  /** Returns the volumes along the first part of a path, from a floor up to the ceiling. */
+  private List<NoticeRequest.Volume> corridor(List<Position> path, long lengthMm, String lower) {
     List<NoticeRequest.Volume> volumes = new ArrayList<>();
     Position from = path.getFirst();
+    long leftMm = lengthMm;
     for (Position next : path.subList(1, path.size())) {
-      while (!from.equals(next)) {
+      while (!from.equals(next) && leftMm > TypedDistance.NAUTICAL_MILE_MM) {
         Position to =
-            from.distanceMm(next) <= CORRIDOR_LEG_MAX_MM
+            from.distanceMm(next) <= Math.min(leftMm, CORRIDOR_LEG_MAX_MM)
                 ? next
-                : from.toward(from.initialBearingMillidegrees(next), CORRIDOR_LEG_MAX_MM / 2);
-        volumes.add(volume(corridorCorners(from, to), null));
+                : from.toward(
+                    from.initialBearingMillidegrees(next),
+                    Math.min(leftMm, CORRIDOR_LEG_MAX_MM / 2));
+        volumes.add(volume(corridorCorners(from, to), null, lower));
+        leftMm -= from.distanceMm(to);
         from = to;
       }
     }
@@ -140,8 +220,9 @@ public record FlightRow(
     }
   }
 
-  private NoticeRequest.Volume volume(List<String> outline, @Nullable String circleRadius) {
+  private NoticeRequest.Volume volume(
+      List<String> outline, @Nullable String circleRadius, String lower) {
     return new NoticeRequest.Volume(
-        outline, circleRadius, floor, ceiling, start.toString(), end.toString(), null);
+        outline, circleRadius, lower, ceiling, start.toString(), end.toString(), null);
   }
 }

@@ -95,12 +95,16 @@ final class RowAudit {
             || (cells.isRemark(column, cell) && Remarks.mayChangeFlight(cell.text()))
             || CellShapes.mentionsCancellation(heading))) {
       doubt(column, Sentence.of("spreadsheet.dismissed-cell", address));
+    } else if (!isCancelled && cells.isRemark(column, cell)) {
+      cells.doubtAbout(address, cell.text()).ifPresent(each -> doubt(column, each));
     }
   }
 
   private void checkComment(int column, String comment) {
     if (!isCancelled && Remarks.mayChangeFlight(comment)) {
       doubt(column, Sentence.of("spreadsheet.comment", cells.address(column)));
+    } else if (!isCancelled) {
+      cells.doubtAbout(cells.address(column), comment).ifPresent(each -> doubt(column, each));
     }
   }
 

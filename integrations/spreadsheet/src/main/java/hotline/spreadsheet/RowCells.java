@@ -4,6 +4,7 @@ import hotline.airspace.typed.InputReader;
 import hotline.api.view.SpreadsheetViews;
 import hotline.spreadsheet.layout.CellShapes;
 import hotline.spreadsheet.layout.ColumnMap;
+import hotline.spreadsheet.layout.Remarks;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
@@ -40,6 +41,9 @@ final class RowCells {
 
   /** The columns of the cells to which a fault, a warning or a doubt refers. */
   final Set<Integer> markedColumns = new HashSet<>();
+
+  /** The remarks on this flight in other rows, each with its address. */
+  private final List<Map.Entry<String, String>> otherRemarks = new ArrayList<>();
 
   final RowPlaceNames placeNames = new RowPlaceNames(this);
 
@@ -141,30 +145,50 @@ final class RowCells {
     return columns.isRemark(column, cell) && !cell.text().equals(DayExport.ENCLOSING_REMARK);
   }
 
+  /** Returns the doubt about a remark without a word of change, unless it is known as harmless. */
+  Optional<Sentence> doubtAbout(String address, String remark) {
+    return Remarks.isCount(remark) || answers.isAccepted(remark)
+        ? Optional.empty()
+        : Optional.of(
+            Sentence.join(
+                ": ", List.of(address, Sentence.of(SpreadsheetViews.UNKNOWN_REMARK_KEY))));
+  }
+
+  /** Adds a remark on this flight that stands in another row, and has no word of change. */
+  void addRemark(String address, String remark) {
+    if (otherRemarks.size() < REMARKS_MAX) {
+      otherRemarks.add(Map.entry(address, remark));
+    }
+    doubtAbout(address, remark).filter(_ -> doubts.size() < REMARKS_MAX).ifPresent(doubts::add);
+  }
+
   /**
    * Returns a note for each remark and comment of the row.
    *
    * @param mayQuote false to give only the addresses, because a remark may contain personal data
    */
   List<Sentence> describeRemarks(boolean mayQuote) {
-    return Stream.concat(
-            row.cells().entrySet().stream()
-                .filter(each -> isRemark(each.getKey(), each.getValue()))
-                .map(each -> Map.entry(each.getKey(), each.getValue().text())),
-            row.comments().entrySet().stream())
+    Stream<Map.Entry<String, String>> own =
+        Stream.concat(
+                row.cells().entrySet().stream()
+                    .filter(each -> isRemark(each.getKey(), each.getValue()))
+                    .map(each -> Map.entry(each.getKey(), each.getValue().text())),
+                row.comments().entrySet().stream())
+            .map(each -> Map.entry(address(each.getKey()), each.getValue()));
+    return Stream.concat(own, otherRemarks.stream())
         .limit(REMARKS_MAX)
         .map(each ->
             mayQuote
                 ? quote(each.getKey(), each.getValue())
-                : Sentence.of("spreadsheet.has-remark", address(each.getKey())))
+                : Sentence.of("spreadsheet.has-remark", each.getKey()))
         .toList();
   }
 
-  private Sentence quote(int column, String remark) {
+  private static Sentence quote(String address, String remark) {
     String text = shorten(remark, REMARK_LENGTH_MAX);
     return Sentence.of(
         SpreadsheetViews.REMARK_KEY,
-        address(column),
+        address,
         text.replaceAll("\\p{Cc}", " ") + (text.equals(remark) ? "" : "…"));
   }
 

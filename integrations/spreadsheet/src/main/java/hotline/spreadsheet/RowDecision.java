@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,9 @@ public final class RowDecision {
   boolean needsAnswer;
 
   List<PlaceQuestion> questions = List.of();
+
+  /** The {@linkplain FlightRow#sheet sheet} to which the row belongs, or null if it has none. */
+  @Nullable String sheet;
 
   private final @Nullable FlightRow row;
   private final String content;
@@ -181,6 +185,11 @@ public final class RowDecision {
     return row;
   }
 
+  /** Returns the row to store with the flight that this decision declares or amends. */
+  public FlightRow rowToSave() {
+    return Objects.requireNonNull(row).inSheet(sheet);
+  }
+
   public String cell() {
     return cell;
   }
@@ -225,7 +234,7 @@ public final class RowDecision {
         + digest(broad == null ? target : target + broad);
   }
 
-  private static String digest(String text) {
+  static String digest(String text) {
     UUID hash = UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8));
     return Long.toUnsignedString(hash.getLeastSignificantBits(), 36);
   }

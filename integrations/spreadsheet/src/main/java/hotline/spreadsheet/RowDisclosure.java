@@ -82,6 +82,14 @@ record RowDisclosure(
         .or(() -> Optional.of(table.grid().name()).filter(DisclosureWords::mentionsBroad));
   }
 
+  /** Combines the statements of two legs of one flight. Broad applies if either says so. */
+  RowDisclosure and(RowDisclosure other) {
+    return new RowDisclosure(
+        (isBroad == null || other.saysBroad()) ? other.isBroad : isBroad,
+        mention == null ? other.mention : mention,
+        ambiguousExact == null ? other.ambiguousExact : ambiguousExact);
+  }
+
   boolean saysBroad() {
     return Boolean.TRUE.equals(isBroad);
   }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,46 @@ final class RowReader {
 
   /** The {@linkplain FlightRow#content content} of the flight, or empty if there is no flight. */
   String content = "";
+
+  /** Whether the row's days of the week omit its date, so that the rest of it was not read. */
+  boolean isOnOtherDays;
+
+  /** The rows of the sheet that give the flight: the legs of a rotation, or only this row. */
+  List<RowReader> legs = List.of(this);
+
+  /** Combines rows that have been read, with all their remarks. It has the first one's flight. */
+  RowReader(List<RowReader> parts) {
+    this(parts.getFirst().cells.table, parts.getFirst().row);
+    RowReader first = parts.getFirst();
+    legs = parts.stream().flatMap(each -> each.legs.stream()).toList();
+    ref = first.ref;
+    label = first.label;
+    date = first.date;
+    flight = first.flight;
+    content = first.content;
+    cells.start = first.cells.start;
+    for (RowReader part : parts) {
+      UnaryOperator<Sentence> locate =
+          message ->
+              parts.size() > 1 && message.values().isEmpty()
+                  ? Sentence.join(": ", List.of(part.address("ref"), message))
+                  : message;
+      faults.addAll(part.faults);
+      part.warnings.stream().map(locate).forEach(warnings::add);
+      part.cells.doubts.stream()
+          .map(locate)
+          .filter(it -> !cells.doubts.contains(it))
+          .forEach(cells.doubts::add);
+      notes.addAll(part.notes);
+      usesOwnPoints |= part.usesOwnPoints;
+      disclosure = disclosure.and(part.disclosure);
+    }
+  }
+
+  void setFlight(FlightRow described) {
+    flight = described;
+    content = described.content();
+  }
 
   RowReader(TableContext table, Grid.Row row) {
     this.row = row;
@@ -112,24 +153,32 @@ final class RowReader {
     RowTimes times = new RowTimes(cells);
     date = cells.attempt(times.dateField(), times::readDate).orElse(null);
     usesAnsweredDate = times.usesAnsweredDate();
+    LocalDate day = date;
+    isOnOtherDays = day != null && !cells.attempt("days", () -> times.fliesOn(day)).orElse(true);
+    if (isOnOtherDays) {
+      return;
+    }
     RowAudit.check(cells, cancelled);
-    if (date != null && !cancelled) {
-      LocalDate day = date;
+    if (day != null && cancelled && ref.isEmpty() && cells.has("start")) {
+      cells.start = cells.attempt("start", () -> times.readStart(day)).orElse(null);
+    }
+    if (day != null && !cancelled) {
       RowSortie sortie = new RowSortie(cells);
       sortie
           .findField()
           .ifPresentOrElse(
-              field -> readSortie(sortie.read(field, times, day), day),
+              field -> readSortie(sortie, sortie.read(field, times, day), day),
               () -> readFlight(times, day));
       usesLocalTime = times.usesLocalTime();
     }
   }
 
-  private void readSortie(Optional<EnteredFlight> sortie, LocalDate day) {
+  private void readSortie(RowSortie reader, Optional<EnteredFlight> sortie, LocalDate day) {
     Optional<String> category = cells.attempt("category", this::readCategory);
     if (faults.isEmpty()) {
-      flight = FlightRow.ofSortie(ref, day, label, category.orElseThrow(), sortie.orElseThrow());
-      content = flight.content();
+      FlightRow built =
+          FlightRow.ofSortie(ref, day, label, category.orElseThrow(), sortie.orElseThrow());
+      setFlight(built.withText(reader.withoutDefaults(sortie.orElseThrow())));
       sortie.map(EnteredFlight::sortie).map(EnteredSortie::readBack).ifPresent(notes::add);
     }
   }

@@ -1,6 +1,7 @@
 package hotline.spreadsheet;
 
 import hotline.api.input.SortieText;
+import hotline.api.input.SortieText.Item;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.EnteredFlight;
 import hotline.spreadsheet.layout.ColumnMap;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a row whose route is in the notation of {@link SortieText}. Its heights and its end are
@@ -22,6 +24,8 @@ final class RowSortie {
 
   /** The fields that can hold places, in the order of flight. */
   private final List<String> fields = new ArrayList<>(List.of("from", "where"));
+
+  private @Nullable SortieText typed;
 
   RowSortie(RowCells cells) {
     this.cells = cells;
@@ -65,7 +69,7 @@ final class RowSortie {
             () ->
                 cells.table.sorties.apply(
                     new NoticeRequest.Route(
-                        List.of(readText().write()),
+                        List.of(typed().write()),
                         null,
                         band.map(RowHeights.Band::floor).orElse(null),
                         band.map(RowHeights.Band::ceiling).orElse(null),
@@ -76,6 +80,31 @@ final class RowSortie {
         NominalBand.warnOfLegsBelowTheirBase(each, cells.input)
             .forEach(warning -> cells.warn(field, warning)));
     return sortie;
+  }
+
+  /**
+   * Returns the text of the sortie that was read, without the tolerances, the take-off and the
+   * landing that the node has supplied. The row then stays the same when the defaults change, and
+   * an amendment keeps the tolerances of its flight.
+   */
+  String withoutDefaults(EnteredFlight sortie) {
+    SortieText stated = typed();
+    SortieText built = SortieText.parse(List.of(sortie.where()));
+    List<SortieText.Row> rows = new ArrayList<>(built.rows().subList(0, stated.rows().size()));
+    if (stated.rows().getFirst().find(Item.TAKE_OFF).isEmpty()) {
+      rows.set(0, rows.getFirst().without(Item.TAKE_OFF));
+    }
+    if (stated.rows().getLast().find(Item.LAND).isEmpty()) {
+      rows.add(rows.removeLast().without(Item.LAND));
+    }
+    return new SortieText(rows, stated.options()).write();
+  }
+
+  private SortieText typed() {
+    if (typed == null) {
+      typed = readText();
+    }
+    return typed;
   }
 
   /**

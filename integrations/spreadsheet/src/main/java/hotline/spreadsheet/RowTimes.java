@@ -6,9 +6,11 @@ import hotline.spreadsheet.Answers.Source;
 import hotline.spreadsheet.Answers.Statement;
 import hotline.spreadsheet.Answers.Statements;
 import hotline.spreadsheet.layout.Term;
+import hotline.spreadsheet.layout.Weekdays;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -75,6 +77,23 @@ final class RowTimes {
     return table.parseDate(date.value());
   }
 
+  /** Returns whether the row's days of the week, if it has that column, include a date. */
+  boolean fliesOn(LocalDate day) {
+    if (!cells.columns.has("days") || (cells.has("date") && !cells.has("days"))) {
+      return true;
+    }
+    Set<DayOfWeek> days =
+        Weekdays.parse(cells.required("days")).orElseThrow(() -> new BadInput("spreadsheet.days"));
+    boolean isIncluded = days.contains(day.getDayOfWeek());
+    if (cells.has("date") && !isIncluded) {
+      throw new BadInput("spreadsheet.weekday");
+    }
+    if (cells.has("date") && days.size() > 1) {
+      cells.warn("days", Sentence.of("spreadsheet.one-date"));
+    }
+    return isIncluded;
+  }
+
   /** Returns the start and, if its cell holds a range, the end. */
   private List<Clock> clocks() {
     List<Clock> range = cells.has("end") ? List.of() : Clock.parseRange(cells.required("start"));
@@ -113,13 +132,15 @@ final class RowTimes {
 
   /**
    * Warns about a start after midnight whose day is uncertain. If a formula has carried the start
-   * past midnight, the author may also have advanced the date. If one date serves many rows, an
-   * early start that follows a late one may belong to the next day.
+   * past midnight, or it is typed as 25:00, the author may also have advanced the date. If one date
+   * serves many rows, an early start that follows a late one may belong to the next day.
    */
   private void warnIfDayIsUnclear(LocalDate day, Clock clock) {
     boolean isUnclear;
     if (cells.is("start", Grid.Trait.HIDDEN_DAY)) {
       isUnclear = !isDateShared && !day.equals(table.lastPlainDate);
+    } else if (clock.second() >= Clock.DAY_SECONDS) {
+      isUnclear = true;
     } else {
       table.lastPlainDate = day;
       isUnclear =
@@ -182,6 +203,11 @@ final class RowTimes {
     boolean isOnNextDay = end.isBefore(start) && stated.isEmpty();
     if (isOnNextDay) {
       end = toInstant(day.plusDays(1), clock.second(), zone);
+    }
+    if (isLate
+        && !hasHiddenDay
+        && Duration.between(start, end).compareTo(SUSPICIOUS_DURATION) >= 0) {
+      cells.warn(field, Sentence.of("spreadsheet.late-end"));
     }
     if (isOnNextDay || hasHiddenDay) {
       boolean isSuspicious = Duration.between(start, end).compareTo(SUSPICIOUS_DURATION) >= 0;

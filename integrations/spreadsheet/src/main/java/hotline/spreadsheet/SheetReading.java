@@ -22,6 +22,7 @@ public final class SheetReading {
   final List<Sentence> notes = new ArrayList<>();
   final List<ColumnMap> tables;
   final List<RowReader> rows;
+  final Rotations rotations;
 
   private final Answers answers;
 
@@ -42,16 +43,19 @@ public final class SheetReading {
       if (read.skippedCount > 0) {
         notes.add(Sentence.of("spreadsheet.skipped", read.skippedCount));
       }
+      read.otherDayCounts.forEach(
+          (day, count) -> notes.add(Sentence.of("spreadsheet.other-days", day.toString(), count)));
     } else {
       rows = List.of();
     }
+    rotations = new Rotations(rows, answers, line.input());
     addNotes(sheet);
     rows.forEach(row -> warnIfDistant(row, line));
     rows.forEach(row -> noteOrigins(row, line));
     rows.stream()
         .filter(row -> !row.faults.isEmpty())
         .forEach(row -> row.questions = row.cells.placeNames.questions(line));
-    FlightMatcher.refuseDuplicates(rows);
+    FlightMatcher.refuseDuplicates(rows, rotations);
   }
 
   private String chooseSheet() {

@@ -8,13 +8,16 @@ import hotline.spreadsheet.layout.TableFinder;
 import hotline.spreadsheet.table.Grid;
 import hotline.text.Sentence;
 import hotline.text.Words;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +37,9 @@ final class SheetRows {
 
   /** The number of rows below the headings that are not flights. */
   int skippedCount;
+
+  /** The number of rows that do not fly on a date, because their days of the week omit it. */
+  final Map<LocalDate, Integer> otherDayCounts = new TreeMap<>();
 
   private final Answers answers;
   private final InputReader input;
@@ -66,6 +72,10 @@ final class SheetRows {
       row.read();
       row.disclosure = RowDisclosure.read(row.cells, sheetTitles.on(Subject.BROAD));
     }
+    flights.stream()
+        .filter(row -> row.isOnOtherDays)
+        .forEach(row -> otherDayCounts.merge(Objects.requireNonNull(row.date), 1, Integer::sum));
+    flights.removeIf(row -> row.isOnOtherDays);
     warnIfAnsweredDateSpansTitles();
     airports.askIfNeeded();
     LocalTimes.check(flights, answers, input);
@@ -147,6 +157,8 @@ final class SheetRows {
           .filter(each -> each.cells.doubts.isEmpty())
           .forEach(
               each -> each.cells.doubts.add(Sentence.of("spreadsheet.dismissed-cell", address)));
+    } else if (!flightsByLabel.containsKey(String.join("", Words.split(text)))) {
+      named.forEach(each -> each.cells.addRemark(address, text));
     }
     Titles title =
         Titles.read(text, address, input.nowUs(), dateOrder())
@@ -183,6 +195,12 @@ final class SheetRows {
       Sentence doubt = Sentence.of("spreadsheet.continued", above.row.number(), row.row.number());
       above.cells.doubts.add(doubt);
       row.cells.doubts.add(doubt);
+    } else {
+      row.row.cells().entrySet().stream()
+          .filter(each -> each.getKey() > firstColumn && !each.getValue().is(Grid.Trait.MERGED))
+          .filter(each -> row.cells.isRemark(each.getKey(), each.getValue()))
+          .forEach(each ->
+              above.cells.addRemark(row.cells.address(each.getKey()), each.getValue().text()));
     }
   }
 

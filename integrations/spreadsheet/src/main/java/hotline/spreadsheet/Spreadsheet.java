@@ -3,6 +3,7 @@ package hotline.spreadsheet;
 import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.view.SpreadsheetViews;
+import hotline.spreadsheet.layout.ColumnMap;
 import hotline.spreadsheet.layout.Heading;
 import hotline.spreadsheet.layout.SheetTable;
 import hotline.spreadsheet.layout.TableFinder;
@@ -12,8 +13,10 @@ import hotline.spreadsheet.table.WorkbookReader;
 import hotline.text.BadInput;
 import hotline.text.TextDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +31,7 @@ import java.util.stream.Stream;
 public final class Spreadsheet {
   private static final int SNIFFED_BYTES = 16_384;
   private static final int SETTINGS_MAX = 1_000;
+  private static final int ACCEPTED_REMARKS_MAX = 1_000;
   private static final int SETTING_LENGTH_MAX = 80;
   private static final int IGNORE_SETTING_LENGTH_MAX = 4_000;
 
@@ -140,6 +144,9 @@ public final class Spreadsheet {
     List<String> headings = headings();
     settings.forEach((name, value) -> {
       boolean isList = name.equals(SpreadsheetViews.IGNORE_SETTING);
+      if (name.equals(SpreadsheetViews.REMARKS_SETTING)) {
+        return; // Only digests remain after acceptRemarks.
+      }
       boolean isPlace = SortieSetting.POINT.isNamed(name) && settings.size() <= SETTINGS_MAX;
       if (!(isPlace || SpreadsheetViews.SETTING_NAMES.contains(name))
           || value.length() > (isList ? IGNORE_SETTING_LENGTH_MAX : SETTING_LENGTH_MAX)) {
@@ -154,8 +161,67 @@ public final class Spreadsheet {
         requireHeading(value, headings);
       } else if (name.equals("zone")) {
         var _ = TimeZones.parse(value);
+      } else if (name.equals(SpreadsheetViews.ENDS_SETTING)) {
+        requireChoice(name, value, SpreadsheetViews.ENDS_CHOICES);
+      } else if (name.equals(SpreadsheetViews.LEGS_SETTING)) {
+        requireChoice(name, value, SpreadsheetViews.LEGS_CHOICES);
       }
     });
+  }
+
+  private static void requireChoice(String name, String value, List<String> choices) {
+    if (choices.stream().noneMatch(value::equalsIgnoreCase)) {
+      throw new BadInput("spreadsheet.unknown-choice", name, choices);
+    }
+  }
+
+  /**
+   * Returns the settings with the newly accepted remarks added to the earlier ones. The value
+   * {@code accept} stands for all remarks of this file, and an empty value forgets all.
+   */
+  public Map<String, String> acceptRemarks(
+      Map<String, String> settings, Map<String, String> before) {
+    String name = SpreadsheetViews.REMARKS_SETTING;
+    String given = settings.get(name);
+    if (given == null || given.equals(before.get(name))) {
+      return settings;
+    }
+    List<String> added =
+        given.strip().equalsIgnoreCase("accept")
+            ? tables.stream()
+                .flatMap(table -> remarksOf(table, settings))
+                .map(SpreadsheetViews::digestOf)
+                .toList()
+            : SpreadsheetViews.splitHeadings(given);
+    if (!added.stream().allMatch(each -> each.matches("[0-9a-f]{12}"))) {
+      throw new BadInput("spreadsheet.unknown-choice", name, List.of("accept"));
+    }
+    Map<String, String> result = new HashMap<>(settings);
+    result.put(
+        name,
+        Stream.concat(
+                added.stream(),
+                SpreadsheetViews.splitHeadings(before.getOrDefault(name, "")).stream())
+            .distinct()
+            .limit(ACCEPTED_REMARKS_MAX)
+            .collect(Collectors.joining("|")));
+    return result;
+  }
+
+  /** Returns the remarks of a table, and the titles and footnotes that can be remarks on a row. */
+  private static Stream<String> remarksOf(SheetTable table, Map<String, String> settings) {
+    ColumnMap columns = new ColumnMap(table, settings);
+    List<String> remarks = new ArrayList<>(table.titles().stream().map(Titles::textOf).toList());
+    for (Grid.Row row : table.body()) {
+      remarks.addAll(row.comments().values());
+      row.cells().entrySet().stream()
+          .filter(each -> columns.isRemark(each.getKey(), each.getValue()))
+          .forEach(each -> remarks.add(each.getValue().text()));
+      if (TableFinder.mayBeTitle(row)) {
+        remarks.add(Titles.textOf(row));
+      }
+    }
+    return remarks.stream();
   }
 
   private static void requireHeading(String heading, List<String> headings) {

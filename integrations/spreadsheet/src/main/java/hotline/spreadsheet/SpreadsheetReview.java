@@ -14,6 +14,7 @@ import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.text.Sentence;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -44,15 +45,19 @@ public final class SpreadsheetReview {
 
   private final SheetReading sheet;
   private final Environment line;
+  private final List<RowReader> rows;
+  private final List<ImportQuestion> questions;
   private final List<RowDecision> decisions;
 
   public SpreadsheetReview(SheetReading sheet, Environment line) {
     this.sheet = sheet;
     this.line = line;
+    Rotations.Result joined = sheet.rotations.join(line);
+    rows = joined.rows();
+    questions = Stream.concat(sheet.questions().stream(), joined.question().stream()).toList();
     decisions =
-        new FlightMatcher(
-                line.flights(), line.input(), ImportApi.ImportQuery.isBroad(sheet.settings))
-            .decide(sheet.rows);
+        new FlightMatcher(line, ImportApi.ImportQuery.isBroad(sheet.settings))
+            .decide(rows, joined.declared());
   }
 
   /** Returns whether the sheet has flights, and the row of each says that it is broad. */
@@ -63,7 +68,7 @@ public final class SpreadsheetReview {
 
   /** Returns the questions that the settings leave open. */
   public List<ImportQuestion> questions() {
-    return sheet.questions();
+    return questions;
   }
 
   /**
@@ -72,10 +77,11 @@ public final class SpreadsheetReview {
    * a value, even one that plainly describes something else.
    */
   public ImportApi.DisplayedImport display(ImportQuery query) {
-    List<RowReader> rows = sheet.rows;
+
     for (int i = 0; i < rows.size(); i++) {
       RowDecision decision = decisions.get(i);
-      if (decision.isPreselected() && SheetPicture.awaitsDismissal(rows.get(i).cells)) {
+      if (decision.isPreselected()
+          && rows.get(i).legs.stream().anyMatch(leg -> SheetPicture.awaitsDismissal(leg.cells))) {
         decision.warnings.add(Sentence.of("spreadsheet.awaits-dismissal"));
       }
     }
@@ -86,8 +92,9 @@ public final class SpreadsheetReview {
         page.review().items().stream()
             .map(ImportApi.ImportItem::number)
             .filter(number -> number <= rows.size())
-            .sorted()
-            .map(number -> rows.get(number - 1).cells)
+            .flatMap(number -> rows.get(number - 1).legs.stream())
+            .map(leg -> leg.cells)
+            .sorted(Comparator.comparingInt(cells -> cells.row.number()))
             .toList();
     return new ImportApi.DisplayedImport(
         page.review(), page.details(), SheetPicture.draw(sheet.tables, shown, rows.isEmpty()));
@@ -111,8 +118,10 @@ public final class SpreadsheetReview {
   }
 
   private List<Sentence> remarksAt(int index, boolean mayQuote) {
-    return index < sheet.rows.size()
-        ? sheet.rows.get(index).cells.describeRemarks(mayQuote)
+    return index < rows.size()
+        ? rows.get(index).legs.stream()
+            .flatMap(leg -> leg.cells.describeRemarks(mayQuote).stream())
+            .toList()
         : List.of();
   }
 
@@ -132,7 +141,7 @@ public final class SpreadsheetReview {
         sheet.file.format,
         sheet.headings(),
         settings,
-        sheet.questions(),
+        questions,
         sheet.notes,
         sheet.unreadColumns());
   }

@@ -58,7 +58,7 @@ class CsvVariationsTest {
               Instant.parse("2027-03-05T00:40:00Z")));
 
   private static List<FlightRow> flights(String text) {
-    return Reviews.flights(text.getBytes(UTF_8), Map.of());
+    return Reviews.flights(text.getBytes(UTF_8), Map.of("remarks", "accept"));
   }
 
   private static List<RowDecision> decide(String text) {

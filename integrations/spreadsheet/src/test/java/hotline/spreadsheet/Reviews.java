@@ -38,7 +38,9 @@ final class Reviews {
             _ -> Optional.empty());
     Spreadsheet sheet = Spreadsheet.read(file, 64 << 20).orElseThrow();
     sheet.validateSettings(mapping.values());
-    return new SpreadsheetReview(new SheetReading(sheet, mapping, line), line);
+    var accepted =
+        new Mapping(sheet.acceptRemarks(mapping.values(), Map.of()), mapping.savedNames());
+    return new SpreadsheetReview(new SheetReading(sheet, accepted, line), line);
   }
 
   static List<RowDecision> decide(byte[] file, Map<String, String> settings) {

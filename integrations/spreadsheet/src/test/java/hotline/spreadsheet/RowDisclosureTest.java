@@ -15,7 +15,11 @@ class RowDisclosureTest {
 
   private static String resultOf(String sheet, String settings) {
     RowDecision decision =
-        Reviews.review(sheet.getBytes(UTF_8), Reviews.mapping(settings)).decisions().getFirst();
+        Reviews.review(
+                sheet.getBytes(UTF_8),
+                Reviews.mapping("remarks=accept" + (settings.isEmpty() ? "" : ";" + settings)))
+            .decisions()
+            .getFirst();
     assertThat(decision.faults).isEmpty();
     if (decision.isPreselected()) {
       return decision.isBroad() ? "broad" : "exact";

@@ -11,6 +11,7 @@
   @if(table != null)
     @template.imports.questions(page, form.withId("questions"), table)
     @if(!table.isBlocked())
+      @template.imports.remarks(page, form.withId("remarks"), table)
       @template.imports.disclosure(page, form.withId("disclosure"), table.review())
       @template.imports.review(page, form, table)
     @endif

@@ -12,7 +12,7 @@ public final class CellShapes {
       Pattern.compile("no|none|nil|false|нет|hayir|yok|لا");
   private static final Pattern CANCELLATION_PATTERN =
       Pattern.compile(
-          "cancel|\\b(?:cnl|cnx|cxl|canx|cnld|cxld?|canc|deleted?)\\b|scrub|postpon|delay|resched"
+          "cancel|\\b(?:cnl|dla|cnx|cxl|canx|cnld|cxld?|canc|deleted?)\\b|scrub|postpon|delay|resched"
               + "|\\bmoved\\b|withdrawn|suspended|aborted|called off|on hold|no[- ]go|not (?:fly|approved|going)"
               + "|отмен|отбо[ий]|перен[ео]с|задерж|iptal|ertelen|ملغ|الغا|الغي|موجل|تاجيل");
   private static final Pattern TIME_PATTERN =

@@ -162,6 +162,15 @@ public final class ColumnMap {
     if (field.isEmpty() && isTurkishDisclosure(column)) {
       return "disclosure";
     }
+    if (field.equals("days") || field.equals("date")) {
+      // A single digit may be a number of days, and other numbers under "Date" may be dates.
+      String ambiguous = field.equals("days") ? "\\d" : "\\d+(\\.\\d+)*";
+      if (mostValues(
+          column, text -> !text.matches(ambiguous) && Weekdays.parse(text).isPresent())) {
+        return "days";
+      }
+      return field.equals("date") ? field : "";
+    }
     if (field.equals("start") && mostValues(column, CellShapes::isDate)) {
       return "date";
     }

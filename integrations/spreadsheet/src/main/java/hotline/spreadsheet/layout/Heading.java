@@ -148,6 +148,7 @@ public record Heading(String field, Set<Term> terms) {
           case LABEL -> "label";
           case CATEGORY -> "category";
           case ACTION -> "action";
+          case DAYS -> "days";
           default -> "";
         };
   }

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Recognises free text that may change a flight. Remarks are never understood, and no list of words
- * can be complete, so a review also shows each of them to the officer.
+ * Classifies free text. No list of the words that change a flight can be complete, so a remark that
+ * has none of them is still not harmless until an officer has accepted it.
  */
 public final class Remarks {
   private static final Pattern HEADING_PATTERN =
@@ -24,15 +24,21 @@ public final class Remarks {
               + "|twice|again|return|round[- ]?trip|rotation|shuttle|inbound|onward|continu|mov[ei]"
               + "|shift|chang|amend|revis|replac|instead|earl[iy]|advanc|defer|longer|shorter|climb"
               + "|descen|angels|higher|above|below|altern|rerout|detour|deviat|orbit|loiter|hold"
+              + "|forward|land[si]|refuel"
               + "|stand ?by|tentativ|provisional|unconfirm|possibl|grounded|north|south|east|west"
               + "|понедельник|вторник|сред[ау]|четверг|пятниц|суббот|воскресен|недел|будн|кажд|повтор"
               + "|обратн|возвра|измен|позже|раньше|набор|снижен|выше|ниже|утр[оа]|вечер|ноч|сегодня"
               + "|pazar|sali|carsamba|persembe|cuma|hafta|tekrar|donus|degis|erken|tirman|alcal|yarin"
               + "|(?:[بلو]?ال|[بلو])?(?:اثنين|ثلاثاء|اربعاء|خميس|جمعه|سبت|احد|اسبوع|تكرار|عوده|تغيير|نقل"
               + "|صعود|غدا)"
-              + "|(?:mon|tues?|wed|thu(?:rs?)?|fri|sat|sun|back|rtb|rtn|later?|off|not|also|then|only"
+              + "|(?:mon|tues?|wed|thu(?:rs?)?|fri|sat|sun|back|land|now|rtb|rtn|later?|off|not|also|then|only"
               + "|if|unless|tb[acd]|legs?|stops?|stopover|miles?|hour|high|low|пн|вт|ср|чт|пт|сб|вс"
               + "|не)(?!\\p{L}))");
+
+  private static final Pattern COUNT_PATTERN =
+      Pattern.compile(
+          "(?:\\d{1,5} ?(?:pax|passengers?|pob|persons|crew|seats|kg|lbs?|кг|пассажир\\p{L}*|yolcu|ركاب)"
+              + "[ ,.+]*){1,4}");
 
   private static final Set<Term> AIRSPACE_TERMS =
       EnumSet.of(
@@ -59,6 +65,11 @@ public final class Remarks {
   /** Returns whether a text resembles a time, a height or a position, or mentions a change. */
   public static boolean hasWordOfChange(String text) {
     return CellShapes.mayDescribeFlight(text) || CHANGE_PATTERN.matcher(Words.fold(text)).find();
+  }
+
+  /** Returns whether a remark only counts what is aboard, as {@code 12 pax} does. */
+  public static boolean isCount(String remark) {
+    return COUNT_PATTERN.matcher(Words.fold(remark)).matches();
   }
 
   /** Returns whether a remark has a number or a word that may concern a time, height or place. */

@@ -22,6 +22,8 @@ public enum Term {
   CATEGORY("category cat категория kategori فئة"),
   ACTION("action status статус действие durum işlem حالة إجراء"),
   DATE("date day dof дата tarih tarihi تاريخ"),
+  DAYS(
+      "days weekday weekdays dow day_of_week days_of_week days_of_operation дни дни_недели день_недели günler* أيام أيام_أسبوع"),
   TIME("time times period время времени saat saati saatler zaman zamanı وقت توقيت ساعة"),
   TIME_ZONE("time_zone tz offset часовой_пояс saat_dilimi منطقة_زمنية"),
   DURATION(
@@ -84,6 +86,7 @@ public enum Term {
   /** A word that shows that a column describes something other than the airspace of a flight. */
   OTHER_SUBJECT(
       "crew pilot pilots pic copilot captain commander observer operator organisation organization"
+          + " leg"
           + " agency company customer unit squadron pax passenger passengers pob aboard persons seats"
           + " fuel cargo load payload weight aircraft acft a_c type model registration reg tail squawk"
           + " ssr transponder frequency freq radio contact poc phone telephone tel mobile email e_mail"

@@ -2,7 +2,10 @@ package hotline.api.view;
 
 import hotline.api.query.ImportApi;
 import hotline.text.Sentence;
+import hotline.text.Words;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,10 +43,27 @@ public final class SpreadsheetViews {
           "from-latitude",
           "from-longitude",
           "to-latitude",
-          "to-longitude");
+          "to-longitude",
+          "days");
 
   /** The setting that lists the columns that do not describe the flight, separated by bars. */
   public static final String IGNORE_SETTING = "ignore";
+
+  /** The setting that says whether the routes of a layout begin and end on the ground. */
+  public static final String ENDS_SETTING = "ends";
+
+  public static final List<String> ENDS_CHOICES = List.of("ground", "airborne");
+
+  /** The setting that says whether the legs of one call sign are joined into a rotation. */
+  public static final String LEGS_SETTING = "legs";
+
+  public static final List<String> LEGS_CHOICES = List.of("joined", "separate");
+
+  /** The setting that lists the {@linkplain #digestOf digests} of the accepted remarks. */
+  public static final String REMARKS_SETTING = "remarks";
+
+  /** The key of the warning about a remark that an officer has yet to accept. */
+  public static final String UNKNOWN_REMARK_KEY = "spreadsheet.unknown-remark";
 
   /** The settings that say which source applies where the statements in a sheet differ. */
   public static final List<String> SOURCE_SETTING_NAMES =
@@ -74,6 +94,7 @@ public final class SpreadsheetViews {
                   "radius-unit"),
               COLUMN_SETTING_NAMES,
               List.of(IGNORE_SETTING, "date-default", "points"),
+              List.of(ENDS_SETTING, LEGS_SETTING, REMARKS_SETTING),
               SOURCE_SETTING_NAMES,
               TIMETABLE_SETTING_NAMES,
               List.of(ImportApi.DISCLOSURE_SETTING_NAME))
@@ -85,6 +106,12 @@ public final class SpreadsheetViews {
   /** Returns the headings in a value of {@link #IGNORE_SETTING}. */
   public static List<String> splitHeadings(String value) {
     return Stream.of(value.split("\\|", -1)).map(String::strip).filter(h -> !h.isEmpty()).toList();
+  }
+
+  /** Returns what is saved of an accepted remark, whose text may contain personal data. */
+  public static String digestOf(String remark) {
+    byte[] text = Words.fold(remark.replaceAll("\\p{Cc}", " ")).getBytes(StandardCharsets.UTF_8);
+    return UUID.nameUUIDFromBytes(text).toString().substring(24);
   }
 
   /** How a row differs from the party's flights. {@code MISSING} is a flight without a row. */

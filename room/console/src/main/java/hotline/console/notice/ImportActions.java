@@ -108,11 +108,12 @@ public final class ImportActions {
   }
 
   /**
-   * Returns the value of a setting. The dismissed columns arrive as one value for each box, and a
-   * place can arrive from a button and from an empty field.
+   * Returns the value of a setting. Dismissed columns and accepted remarks arrive as one value for
+   * each box, and a place can arrive from a button and from an empty field.
    */
   private static String settingValue(Pages.Request form, String name) {
-    if (!name.equals("map-" + SpreadsheetViews.IGNORE_SETTING)) {
+    if (!name.equals("map-" + SpreadsheetViews.IGNORE_SETTING)
+        && !name.equals("map-" + SpreadsheetViews.REMARKS_SETTING)) {
       return form.form().getOrDefault(name, List.of()).stream()
           .filter(value -> !value.isBlank())
           .findFirst()

@@ -122,6 +122,17 @@ public record ImportPage(@Nullable ImportTable table, @Nullable Sentence failure
         .toList();
   }
 
+  /** Returns the values of a setting that has fixed choices, and otherwise an empty list. */
+  public static List<Option> choiceOptions(PageContext page, String setting) {
+    List<String> choices =
+        switch (setting) {
+          case SpreadsheetViews.ENDS_SETTING -> SpreadsheetViews.ENDS_CHOICES;
+          case SpreadsheetViews.LEGS_SETTING -> SpreadsheetViews.LEGS_CHOICES;
+          default -> List.of();
+        };
+    return choices.stream().map(it -> new Option(it, page.word("spreadsheet.choice", it))).toList();
+  }
+
   /** Returns the answers to a question. Those that name a source or a shape are translated. */
   public static List<Option> answerOptions(
       PageContext page, SpreadsheetViews.ImportQuestion question) {
@@ -135,7 +146,8 @@ public record ImportPage(@Nullable ImportTable table, @Nullable Sentence failure
                   question.previews().get(question.choices().indexOf(each))));
     }
     if (!question.setting().endsWith("-source")
-        && !Set.of("points", "airports", "local-times").contains(question.setting())) {
+        && !Set.of("points", "airports", "local-times", SpreadsheetViews.ENDS_SETTING)
+            .contains(question.setting())) {
       return Option.of(question.choices(), each -> each);
     }
     return question.choices().stream()

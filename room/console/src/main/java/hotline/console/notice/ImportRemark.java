@@ -59,7 +59,8 @@ public record ImportRemark(Gravity gravity, Sentence brief, Sentence text, Sente
 
   /** The notes that say only how an item was read, or what was assumed for it. */
   private static final Set<String> DETAIL_KEYS =
-      Set.of("points.used", "filed.assumed", "gpx.assumed", "import.amends");
+      Set.of(
+          "points.used", "filed.assumed", "gpx.assumed", "import.amends", "spreadsheet.rotation");
 
   /** Returns a remark whose brief form is its usual one, or else its gist. */
   static ImportRemark of(Gravity gravity, Sentence text) {

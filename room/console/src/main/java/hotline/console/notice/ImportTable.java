@@ -194,6 +194,27 @@ public final class ImportTable {
     return summary().flatMap(sheet -> ImportPage.undismissedColumns(sheet).stream()).toList();
   }
 
+  /** Returns the remarks on this page that the officer has yet to accept, by their digests. */
+  public Map<String, String> unknownRemarks() {
+    Map<String, String> remarks = new LinkedHashMap<>();
+    for (ImportRow row : rows) {
+      List<Object> addresses =
+          row.remarks().stream()
+              .filter(each -> each.gist().key().equals(SpreadsheetViews.UNKNOWN_REMARK_KEY))
+              .map(each -> each.text().values().getFirst())
+              .toList();
+      for (Sentence note : row.item().notes()) {
+        if (note.key().equals(SpreadsheetViews.REMARK_KEY)
+            && addresses.contains(note.values().getFirst())
+            && remarks.size() < SpreadsheetViews.ROWS_PER_PAGE) {
+          String text = note.values().getLast().toString();
+          remarks.putIfAbsent(SpreadsheetViews.digestOf(text), text);
+        }
+      }
+    }
+    return remarks;
+  }
+
   /** Returns whether a question about the whole sheet must be answered before any row is read. */
   public boolean isBlocked() {
     return isSpreadsheet() && !fileQuestions().isEmpty() && !hasChoice();

@@ -489,6 +489,7 @@ public final class ImportService implements ImportApi {
       settings = SortieAnswers.normalise(settings, context.inputReader());
     } else if (before.spreadsheet() != null && !settings.equals(before.settings())) {
       settings = SortieAnswers.normalisePlaces(settings, context.inputReader());
+      settings = before.spreadsheet().acceptRemarks(settings, before.settings());
     }
     CachedFile after = before.withSettings(settings, savedNames);
     Boolean isBroad = ImportQuery.isBroad(settings);

@@ -8,6 +8,7 @@ import hotline.api.Reply;
 import hotline.api.query.LineQueries;
 import hotline.api.request.NoticeRequest;
 import hotline.api.request.Request;
+import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.api.view.NoticePreview;
 import hotline.api.view.SpreadsheetViews.RowChange;
@@ -42,7 +43,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -178,7 +178,7 @@ public final class SpreadsheetFlights {
             ? null
             : notices
                 .plannedFlight(new NoticeRef(entity, notice.version()))
-                .filter(entered -> entered.sortie() != null)
+                .filter(EnteredFlight::isRoute)
                 .orElse(null));
   }
 
@@ -244,7 +244,7 @@ public final class SpreadsheetFlights {
   }
 
   private void saveRow(NoticeRef notice, Request request, RowDecision decision) {
-    FlightRow row = Objects.requireNonNull(decision.row());
+    FlightRow row = decision.rowToSave();
     JsonMapper json = JsonMapper.shared();
     var declared = (NoticeRequest.Declare) request;
     boolean isBroad =

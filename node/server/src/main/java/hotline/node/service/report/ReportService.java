@@ -38,6 +38,7 @@ import hotline.spreadsheet.DayExport;
 import hotline.spreadsheet.FlightCopy;
 import hotline.text.BadInput;
 import hotline.text.Sentence;
+import hotline.text.Words;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -66,6 +68,9 @@ public final class ReportService implements ReportApi {
   private static final long SCANNED_ENTRIES_MAX = 100_000;
   private static final long HEAP_BYTES = 16 << 20;
   private static final int REPEATED_DAYS_AHEAD_MAX = 366;
+  private static final Duration SHORT_NOTICE = Duration.ofHours(2);
+  private static final Pattern EMERGENCY =
+      Pattern.compile("evac|emergency|scramble|эвак|tahliye|اخلاء");
 
   /** The services that read the record as it was at one instant, or as it is. */
   public record Sources(ViewContext context, NoticeService notices, MessageViews messages) {}
@@ -267,12 +272,19 @@ public final class ReportService implements ReportApi {
       }
 
       Function<EntityId, List<FlightEvent>> events = readEvents(List.of());
+      Set<EntityId> unscheduled = names.isEmpty() ? findUnscheduled(events) : Set.of();
       List<FlightCopy> copies = new ArrayList<>();
       for (Flight each : flights) {
         if (names.isEmpty()
             ? each.belongsTo(day)
             : names.stream().anyMatch(name -> isNamed(each, name))) {
-          copies.add(copyOf(each, events.apply(each.entity()), on, names.isEmpty()));
+          copies.add(
+              copyOf(
+                  each,
+                  events.apply(each.entity()),
+                  on,
+                  names.isEmpty(),
+                  unscheduled.contains(each.entity())));
         }
       }
       if (copies.isEmpty() || !gaps.isEmpty()) {
@@ -283,6 +295,41 @@ public final class ReportService implements ReportApi {
       return copies;
     }
 
+    /**
+     * Returns the flights that are not part of the day's programme: those that are named as an
+     * emergency, and those entered by hand at short notice once the flying had begun, unless that
+     * is true of most flights.
+     */
+    private Set<EntityId> findUnscheduled(Function<EntityId, List<FlightEvent>> events)
+        throws IOException {
+      Set<EntityId> imported = new HashSet<>();
+      store
+          .importedRows()
+          .rowsEndingAfter(day.start().getEpochSecond())
+          .forEach(row -> imported.add(row.notice().entity()));
+      Set<EntityId> found = new HashSet<>();
+      Instant dayBegan = flights.stream().map(Flight::start).findFirst().orElse(now);
+      for (Flight each : flights) {
+        Instant earliest = each.start().minus(SHORT_NOTICE);
+        if (!imported.contains(each.entity())
+            && events.apply(each.entity()).stream()
+                .filter(event -> event.version() == 1)
+                .limit(1)
+                .anyMatch(event ->
+                    event.signed().isAfter(earliest) && event.signed().isAfter(dayBegan))) {
+          found.add(each.entity());
+        }
+      }
+      if (2 * found.size() > flights.size()) {
+        found.clear();
+      }
+      flights.stream()
+          .filter(
+              it -> EMERGENCY.matcher(Words.fold(it.last().category() + " " + it.name())).find())
+          .forEach(each -> found.add(each.entity()));
+      return found;
+    }
+
     private static boolean isNamed(Flight flight, String name) {
       String reference = NoticeText.shortReference(flight.entity());
       return Stream.of(
@@ -290,7 +337,8 @@ public final class ReportService implements ReportApi {
           .anyMatch(name.strip()::equalsIgnoreCase);
     }
 
-    private FlightCopy copyOf(Flight flight, List<FlightEvent> events, Day on, boolean isWholeDay)
+    private FlightCopy copyOf(
+        Flight flight, List<FlightEvent> events, Day on, boolean isWholeDay, boolean isUnscheduled)
         throws IOException {
       var first = new NoticeRef(flight.entity(), 1);
       FlightAirspace airspace = sources.notices().ownAirspace(first).planned();
@@ -315,6 +363,9 @@ public final class ReportService implements ReportApi {
       }
       if (isWholeDay && store.enteredFlights().awaitsPermission(first)) {
         warnings.add(Sentence.of("repeat.was-published"));
+      }
+      if (isUnscheduled) {
+        warnings.add(Sentence.of("repeat.was-unscheduled"));
       }
 
       // The number of a track does not identify the same aircraft on another day.

@@ -266,8 +266,11 @@ class SpreadsheetImportTest {
         .isEqualTo(points.stream().map(INPUT::position).toList());
     assertThat(List.of(path.floor(), path.start(), path.end()))
         .containsExactly("FL150", day + "T12:00:00Z", day + "T12:30:00Z");
+    NoticeRequest.Route low = requireNonNull(requireNonNull(rows.get("9000 ft AMSL")).route());
+    assertThat(low.points()).isEqualTo(path.points());
+    assertThat(List.of(low.floor(), low.ceiling())).containsOnly("9000 ft AMSL");
     for (FlightViews.Notice notice : line.south().notices().notices(false)) {
-      if (List.of("9000 ft AMSL", "AREAS").contains(notice.label())) {
+      if ("AREAS".equals(notice.label())) {
         notice
             .volumes()
             .forEach(each -> assertEncloses(requireNonNull(rows.get(notice.label())), each));
