@@ -8,6 +8,7 @@ import hotline.airspace.Position;
 import hotline.airspace.typed.InputReader;
 import hotline.airspace.typed.TypedPosition;
 import hotline.api.input.FieldReader;
+import hotline.api.input.SortieText;
 import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import java.time.LocalDate;
@@ -52,9 +53,13 @@ public record DeclaredFlight(
 
   /** Returns whether a route begins or ends at an airfield without a take-off or a landing. */
   boolean lacksClimb(InputReader input) {
-    return entered != null
-        && entered.sortie() == null
-        && Stream.of(path(entered).getFirst(), path(entered).getLast()).anyMatch(input::isAirfield);
+    if (entered == null) {
+      return false;
+    }
+    return entered.sortie() == null
+        ? Stream.of(path(entered).getFirst(), path(entered).getLast()).anyMatch(input::isAirfield)
+        : SortieText.parse(List.of(entered.where())).rows().stream()
+            .anyMatch(row -> row.find(SortieText.Item.AIRBORNE).isPresent());
   }
 
   private static List<Position> path(EnteredFlight route) {

@@ -326,7 +326,7 @@ final class FlightMatcher {
         && (!source.disclosure.saysBroad() || flight.isBroad())
         && (decision.isUnchanged(row, flight, input) || isBuiltAs(row, flight))) {
       decision.outcome = RowChange.UNCHANGED;
-      if (flight.lacksClimb(input)) {
+      if (row.isPlainRoute() && flight.lacksClimb(input)) {
         decision.warnings.add(Sentence.of("spreadsheet.no-climb", flight.reference()));
       }
     } else if (flight != null && flight.queued()) {

@@ -92,7 +92,8 @@ public record ImportRemark(Gravity gravity, Sentence brief, Sentence text, Sente
         yield Stream.of(new ImportRemark(Gravity.CAUTION, quoted, note, quoted));
       }
       default -> {
-        boolean isDetail = DETAIL_KEYS.contains(key) || key.contains("read-back");
+        boolean isDetail =
+            DETAIL_KEYS.contains(key) || key.contains("read-back") || key.startsWith("sortie.keep");
         yield Stream.of(of(isDetail ? Gravity.DETAIL : Gravity.NOTE, note));
       }
     };
