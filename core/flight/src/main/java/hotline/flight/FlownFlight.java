@@ -19,16 +19,28 @@ public final class FlownFlight {
   /**
    * What exempts a flight from meeting another.
    *
-   * @param callSigns the normalised call signs of its aircraft. Flights that share one are flown by
-   *     the same aircraft, or by members of one formation
+   * @param callSigns the normalised call signs of its leader
+   * @param members the normalised call signs of the other aircraft of its formation
    * @param intended the flights that it is meant to meet
    */
-  public record Company(Set<String> callSigns, Set<EntityId> intended) {
-    public static final Company NONE = new Company(Set.of(), Set.of());
+  public record Company(Set<String> callSigns, Set<String> members, Set<EntityId> intended) {
+    public static final Company NONE = new Company(Set.of(), Set.of(), Set.of());
 
     public Company {
       callSigns = Set.copyOf(callSigns);
+      members = Set.copyOf(members);
       intended = Set.copyOf(intended);
+    }
+
+    /** Returns whether the other flight is that of a member of this flight's formation. */
+    private boolean leads(Company other) {
+      return !Collections.disjoint(members, other.callSigns)
+          && Collections.disjoint(callSigns, other.callSigns);
+    }
+
+    private boolean sharesCallSignWith(Company other) {
+      return !Collections.disjoint(callSigns, other.callSigns)
+          || !Collections.disjoint(members, other.members);
     }
   }
 
@@ -36,6 +48,10 @@ public final class FlownFlight {
   private final FlightAirspace airspace;
   private final Timing timing;
   private final Company company;
+
+  /** The ends before any trial move, because a move does not change which aircraft flies. */
+  private final FlightEnds ends;
+
   private final String category;
   private final AgreedMinima minima;
   private final TimeInterval times;
@@ -56,6 +72,18 @@ public final class FlownFlight {
       Timing timing,
       Company company,
       AgreedMinima minima) {
+    this(ref, category, airspace, timing, company, FlightEnds.asFlown(airspace), minima);
+  }
+
+  private FlownFlight(
+      NoticeRef ref,
+      String category,
+      FlightAirspace airspace,
+      Timing timing,
+      Company company,
+      FlightEnds ends,
+      AgreedMinima minima) {
+    this.ends = ends;
     this.category = category;
     this.ref = ref;
     this.airspace = airspace;
@@ -117,7 +145,7 @@ public final class FlownFlight {
   }
 
   public FlownFlight with(FlightAirspace next, Timing nextTiming) {
-    return new FlownFlight(ref, category, next, nextTiming, company, minima);
+    return new FlownFlight(ref, category, next, nextTiming, company, ends, minima);
   }
 
   /** Returns this flight as it would be if it were also meant to meet some others. */
@@ -125,12 +153,20 @@ public final class FlownFlight {
     Set<EntityId> intended = new HashSet<>(company.intended);
     intended.addAll(others);
     return new FlownFlight(
-        ref, category, airspace, timing, new Company(company.callSigns, intended), minima);
+        ref,
+        category,
+        airspace,
+        timing,
+        new Company(company.callSigns, company.members, intended),
+        ends,
+        minima);
   }
 
   /** Returns this flight as another party can know it. The delay of a broad flight is secret. */
   public FlownFlight withoutRoute() {
-    return airspace.isBroad() ? with(airspace.withoutRoute(), Timing.DECLARED) : this;
+    return airspace.isBroad()
+        ? new FlownFlight(ref, category, airspace.withoutRoute(), Timing.DECLARED, company, minima)
+        : this;
   }
 
   /** Returns whether the two flights may meet, or are the same flight. */
@@ -138,12 +174,18 @@ public final class FlownFlight {
     return fliesWith(other) || isMeantToMeet(other);
   }
 
+  /**
+   * Returns whether the flights are the same, belong to one formation, or are flown in succession
+   * by one aircraft. A shared call sign alone is not enough, because two aircraft can have it.
+   */
   boolean fliesWith(FlownFlight other) {
     return id().equals(other.id())
-        || !Collections.disjoint(company.callSigns, other.company.callSigns);
+        || company.leads(other.company)
+        || other.company.leads(company)
+        || (company.sharesCallSignWith(other.company) && ends.adjoins(other.ends));
   }
 
-  boolean isMeantToMeet(FlownFlight other) {
+  public boolean isMeantToMeet(FlownFlight other) {
     return company.intended.contains(other.id()) || other.company.intended.contains(id());
   }
 }

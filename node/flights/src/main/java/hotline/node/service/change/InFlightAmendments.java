@@ -314,7 +314,7 @@ public final class InFlightAmendments {
         && notices.notice(flight.entity().hex()).filter(FlightViews.Notice::late).isEmpty()) {
       cautions.add(Sentence.of("board.caution.late-notice"));
     }
-    if (!LinkedFlights.followersOf(flight, context, store).isEmpty()) {
+    if (!LinkedFlights.followersOf(flight, context, store, notices).isEmpty()) {
       cautions.add(Sentence.of("board.caution.linked"));
     }
     return cautions;

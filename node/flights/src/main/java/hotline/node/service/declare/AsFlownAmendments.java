@@ -67,7 +67,7 @@ public final class AsFlownAmendments {
     List<Notice> followers =
         notices.findLiveNotice(request.entity()).stream()
             .filter(_ -> Boolean.TRUE.equals(request.followers()))
-            .flatMap(flight -> LinkedFlights.followersOf(flight, context, store).stream())
+            .flatMap(flight -> LinkedFlights.followersOf(flight, context, store, notices).stream())
             .toList();
     Integer stay = request.stay();
     // The airborne flight comes first, and its version keeps a second press from shifting any.
@@ -134,7 +134,7 @@ public final class AsFlownAmendments {
    * @param from the flight's present airspace, or the result of {@link #withoutAddedMargin}
    */
   public Reply follow(Notice flight, FlightAirspace from, Timing timing, @Nullable Integer stay) {
-    List<Notice> followers = LinkedFlights.followersOf(flight, context, store);
+    List<Notice> followers = LinkedFlights.followersOf(flight, context, store, notices);
     Reply reply = followAlone(flight, from, timing, stay);
     if (!reply.done() || timing.isAsDeclared()) {
       return reply;

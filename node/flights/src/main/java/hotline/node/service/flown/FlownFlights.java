@@ -268,17 +268,22 @@ public final class FlownFlights {
     Optional<NoticeRequest.Declare> entered = Optional.ofNullable(draft);
     AircraftIdentifierStore aircraft = store.aircraftIdentifiers();
     return new FlownFlight.Company(
-        Stream.of(
+        normalised(
+            Stream.concat(
                 entered.map(NoticeRequest.Declare::label).or(() -> store.label(flight)).stream(),
-                aircraft.findIdentifiers(flight).map(AircraftIdentifiers::callsign).stream(),
-                entered
-                    .map(NoticeRequest.Declare::members)
-                    .orElseGet(() -> aircraft.membersOf(flight))
-                    .stream())
-            .flatMap(each -> each)
-            .map(LinkedFlights::normalise)
-            .filter(each -> !each.isEmpty())
-            .collect(Collectors.toSet()),
+                aircraft.findIdentifiers(flight).map(AircraftIdentifiers::callsign).stream())),
+        normalised(
+            entered
+                .map(NoticeRequest.Declare::members)
+                .orElseGet(() -> aircraft.membersOf(flight))
+                .stream()),
         store.intendedMeetings().partnersOf(flight));
+  }
+
+  private static Set<String> normalised(Stream<String> callSigns) {
+    return callSigns
+        .map(LinkedFlights::normalise)
+        .filter(each -> !each.isEmpty())
+        .collect(Collectors.toSet());
   }
 }

@@ -94,14 +94,15 @@ public final class MeasuredDelays {
      * Returns whether the flight needs no amendment yet; see {@link
      * FlightDelay#isWithinGrownMargin}.
      */
-    public boolean isWithinGrownMargin(long nowUs, ViewContext context, PrivateStore store) {
+    public boolean isWithinGrownMargin(
+        long nowUs, ViewContext context, PrivateStore store, NoticeService notices) {
       return isSeen()
           && FlightDelay.isWithinGrownMargin(
               route,
               progress,
               foundUs,
               nowUs,
-              () -> !LinkedFlights.followersOf(flight, context, store).isEmpty());
+              () -> !LinkedFlights.followersOf(flight, context, store, notices).isEmpty());
     }
 
     Timing timing(Terms terms) {

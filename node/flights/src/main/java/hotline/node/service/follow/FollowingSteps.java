@@ -237,7 +237,7 @@ final class FollowingSteps {
     return onRoute.stream()
         .flatMap(each ->
             amendmentFor(each, life, aircraft, terms)
-                .filter(_ -> !each.delay.isWithinGrownMargin(nowUs, context, store))
+                .filter(_ -> !each.delay.isWithinGrownMargin(nowUs, context, store, notices))
                 .stream())
         .findFirst();
   }

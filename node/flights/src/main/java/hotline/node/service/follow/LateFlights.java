@@ -106,7 +106,7 @@ public final class LateFlights {
     FlightAirspace airspace = notices.ownAirspace(flight.versionRef());
     long lateUs = FlightDelay.shiftUs(airspace, delay.us(), nowUs, terms.separation());
     if (lateUs == 0
-        || delay.isWithinGrownMargin(nowUs, context, store)
+        || delay.isWithinGrownMargin(nowUs, context, store, notices)
         || follower.isAmending(flight, terms)) {
       return Optional.empty();
     }
@@ -118,7 +118,7 @@ public final class LateFlights {
         stay == null ? airspace.retimed(shiftUs) : airspace.withLongerStay(stay, shiftUs))) {
       return Optional.empty();
     }
-    List<Notice> followers = LinkedFlights.followersOf(flight, context, store);
+    List<Notice> followers = LinkedFlights.followersOf(flight, context, store, notices);
     for (Notice each : followers) {
       FlightAirspace next = notices.ownAirspace(each.versionRef());
       var _ =

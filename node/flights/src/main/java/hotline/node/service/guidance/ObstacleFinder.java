@@ -223,7 +223,11 @@ public final class ObstacleFinder {
             each ->
                 entered
                     .filter(_ -> each.equals(own.versionRef()))
-                    .or(() -> store.label(each.entity())))
+                    .or(() -> store.label(each.entity())),
+            each ->
+                each.equals(own.versionRef())
+                    ? flight.airspace()
+                    : LinkedFlights.airspaceOf(each, store))
         .stream()
         .anyMatch(group -> group.contains(own.versionRef()));
   }

@@ -207,9 +207,7 @@ public final class OutlookService implements OutlookApi {
   }
 
   private boolean isLinked(MovableFlight flight) {
-    return LinkedFlights.among(
-            node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
-        .stream()
+    return LinkedFlights.among(node.flown().extentsByNotice(), node.store()).stream()
         .anyMatch(group -> group.contains(flight.ref()));
   }
 

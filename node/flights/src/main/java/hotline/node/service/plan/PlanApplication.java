@@ -262,9 +262,7 @@ final class PlanApplication implements PlanTask {
    * Refuses a plan that would leave behind a flight that has become linked to one of its flights.
    */
   private void requireNoNewLinks(Map<NoticeRef, Extents> ownExtentsByNotice) {
-    for (List<NoticeRef> group :
-        LinkedFlights.among(
-            ownExtentsByNotice, each -> surveyFactory.store().label(each.entity()))) {
+    for (List<NoticeRef> group : LinkedFlights.among(ownExtentsByNotice, surveyFactory.store())) {
       for (Move move : moves.unrecorded()) {
         for (NoticeRef other : group.contains(move.flight()) ? group : List.<NoticeRef>of()) {
           boolean movesAlong =

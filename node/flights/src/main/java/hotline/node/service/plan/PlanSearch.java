@@ -119,10 +119,7 @@ final class PlanSearch implements PlanTask {
   private boolean addToSurvey(List<Notice> flights) {
     Set<NoticeRef> added =
         flights.stream().map(Notice::versionRef).collect(Collectors.toCollection(HashSet::new));
-    LinkedFlights.among(
-            surveyFactory.flown().extentsByNotice(),
-            each -> surveyFactory.store().label(each.entity()))
-        .stream()
+    LinkedFlights.among(surveyFactory.flown().extentsByNotice(), surveyFactory.store()).stream()
         .filter(group -> group.stream().anyMatch(added::contains))
         .forEach(added::addAll);
     flightsToSurvey.forEach(each -> added.remove(each.versionRef()));

@@ -82,9 +82,7 @@ final class StayMoves {
         && sortie.startUs() > flight.readAtUs()
         && !flight.locksForProposals().time()
         && !node.store().moveRestrictions().areStaysLocked(flight.ref().entity())
-        && LinkedFlights.among(
-                node.flown().extentsByNotice(), each -> node.store().label(each.entity()))
-            .stream()
+        && LinkedFlights.among(node.flown().extentsByNotice(), node.store()).stream()
             .noneMatch(group -> group.contains(flight.ref()))
         && node.store().intendedMeetings().partnersOf(flight.ref().entity()).isEmpty();
   }

@@ -72,7 +72,7 @@ final class TakeOffSurvey {
     ownExtents.keySet().removeIf(each -> each.entity().equals(flight.entity()));
     ownExtents.put(flight.versionRef(), new Extents(flight.extents()));
     followers =
-        LinkedFlights.among(ownExtents, each -> node.store().label(each.entity())).stream()
+        LinkedFlights.among(ownExtents, node.store()).stream()
             .flatMap(group ->
                 group.stream().dropWhile(each -> !each.equals(flight.versionRef())).skip(1))
             .toList();

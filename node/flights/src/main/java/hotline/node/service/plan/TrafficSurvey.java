@@ -336,7 +336,14 @@ final class TrafficSurvey {
   PlanningProblem<NoticeRef> toPlanningProblemForSearch(
       Map<NoticeRef, Extents> ownExtentsByNotice) {
     Instant now = context.clock().instant();
-    linked = LinkedFlights.among(ownExtentsByNotice, this::callSignOf);
+    linked =
+        LinkedFlights.among(
+            ownExtentsByNotice,
+            this::callSignOf,
+            ref ->
+                findMovableFlight(ref)
+                    .map(MovableFlight::airspace)
+                    .orElseGet(() -> LinkedFlights.airspaceOf(ref, store)));
     return levels.restrict(
         buildProblem(
             flight -> {
@@ -512,13 +519,14 @@ final class TrafficSurvey {
         (one, other) -> !ignoresRoutes && mayMeet(flown.get(one), flown.get(other)));
   }
 
-  /** Two flights with one call sign are exempt too, but one aircraft cannot fly both at once. */
+  /** Linked flights are exempt too, but one aircraft cannot fly both at once. */
   private boolean mayMeet(@Nullable FlownFlight one, @Nullable FlownFlight other) {
     if (one == null || other == null || !one.isExemptFrom(other)) {
       return false;
     }
     Optional<String> callSign = callSignOf(one.ref()).map(LinkedFlights::normalise);
-    return callSign.isEmpty()
+    return one.isMeantToMeet(other)
+        || callSign.isEmpty()
         || !callSign.equals(callSignOf(other.ref()).map(LinkedFlights::normalise));
   }
 

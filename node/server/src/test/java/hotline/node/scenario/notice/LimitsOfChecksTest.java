@@ -71,7 +71,7 @@ class LimitsOfChecksTest {
   void floodOfKeepOutsIsNamedAndSwitchesNoEarlierOneOff() throws IOException {
     line.restartNorthWith(LOW);
     var elsewhere = line.flight("AWAY1", 9, 0, "FL150", 3_600);
-    String flight = line.declare(line.north(), elsewhere);
+    String flight = line.declare(line.north(), line.flight("AWAY2", 8, 0, "FL150", 3_600));
     line.keepOut(0);
     line.settle();
     String second = line.keepOut(1);
