@@ -167,6 +167,22 @@ class FollowedTrackScenesTest extends FollowedFlightScenes {
   }
 
   @Test
+  void flightThatIsAmendedForASecondTripIsNotEndedByItsFirstLanding() {
+    lands(leavingAt("HAWK1", 0, 10), 10);
+    String flight = declareSortie(HOP, 10, false);
+    scene.playUntil(10);
+    reportFlying(flight, null);
+    scene.playUntil(220);
+    scene.north.submits(new NoticeRequest.Retime(flight, 1_800, null));
+    List<Long> secondTrip = declaredSeconds(flight);
+    scene.playUntil(420);
+
+    assertThat(stateAtSouth(flight)).isEqualTo(NoticeStatus.ACTIVATED);
+    assertThat(declaredSeconds(flight)).isEqualTo(secondTrip);
+    scene.assertListed("LATE_FLIGHT").isEmpty();
+  }
+
+  @Test
   void flightIsNotEndedAtADeclaredStop() {
     lands(leavingAt("HAWK1", 0, 10), 10);
     String flight =

@@ -49,6 +49,9 @@ final class FollowingSteps {
   /** How much earlier than its measured delay suggests an aircraft may land. */
   private static final long LANDING_EARLY_MAX_US = 300_000_000;
 
+  /** How much earlier than a later amendment says an aircraft may land, and still have flown it. */
+  private static final long LANDING_BEFORE_AMENDED_MAX_US = 120_000_000;
+
   /** The kinds of statement that the node signs for a flight. */
   enum Kind {
     /** The amendment that follows from a press. */
@@ -294,6 +297,7 @@ final class FollowingSteps {
   /**
    * Returns for how long all aircraft of a flight have been reported on the ground at its landing
    * place. The result is empty unless all are there, and the measured one has flown the last leg.
+   * It is also empty if the flight has since been amended to arrive well after that landing.
    */
   OptionalLong onGroundAtEndUs(Notice flight, Seen seen) {
     FlownRoute route = notices.ownAirspace(flight.versionRef()).flown();
@@ -304,10 +308,12 @@ final class FollowingSteps {
       return OptionalLong.empty();
     }
     long dueUs = measured.arrivalUs() + seen.realStartUs() - measured.startUs();
+    long earliestUs = dueUs - LANDING_EARLY_MAX_US;
+    if (route.arrivalUs() > measured.arrivalUs()) {
+      earliestUs = Math.max(earliestUs, route.arrivalUs() - LANDING_BEFORE_AMENDED_MAX_US);
+    }
     return new FollowedAircraft(flight.entity(), traffic.get().flights())
         .timeOnGroundUs(
-            landing,
-            1 + store.aircraftIdentifiers().membersOf(flight.entity()).size(),
-            dueUs - LANDING_EARLY_MAX_US);
+            landing, 1 + store.aircraftIdentifiers().membersOf(flight.entity()).size(), earliestUs);
   }
 }
