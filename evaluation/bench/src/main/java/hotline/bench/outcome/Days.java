@@ -87,9 +87,10 @@ final class Days {
   }
 
   /**
-   * Returns the flights of a day. Each party spaces its flights as they are planned, so their
-   * delays can still bring them together. The times are the same in every arm, so they must suit
-   * both the recorded and the divided levels.
+   * Returns the flights of a day. Each party spaces the centre lines of its flights as they are
+   * planned, so their delays can still bring them together, and no day depends on the declared
+   * tolerances. The times are the same in every arm, so they must suit both the recorded and the
+   * divided levels.
    */
   List<Draw> draw(int day, DividedLevels levels) {
     var random = new SplittableRandom(seed * 1_000_003 + day);
@@ -180,7 +181,7 @@ final class Days {
           FlightAirspace.exact(
               Stream.of(draw.recorded(), levels.atOwnLevels(draw.recorded(), flight.party()))
                   .distinct()
-                  .flatMap(each -> draw.plannedRouteOf(each).volumes().stream())
+                  .flatMap(each -> draw.atPlannedTime(each.centreLine()).volumes().stream())
                   .toList()),
           Timing.DECLARED,
           FlownFlight.Company.NONE,

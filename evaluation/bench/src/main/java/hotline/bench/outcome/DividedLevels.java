@@ -120,7 +120,9 @@ final class DividedLevels {
           List<Leg> legs = legsOf(flight.path(), party);
           return legs.stream().anyMatch(Leg::isMoved)
               ? new RecordedFlight(
-                  flight.number(), flight.path().following(targetsOf(flight.path(), legs)))
+                  flight.number(),
+                  flight.path().following(targetsOf(flight.path(), legs)),
+                  flight.tolerances())
               : flight;
         });
   }

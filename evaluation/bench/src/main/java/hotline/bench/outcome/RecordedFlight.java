@@ -2,6 +2,7 @@ package hotline.bench.outcome;
 
 import hotline.bench.CompressedTables;
 import hotline.flight.FlownRoute;
+import hotline.flight.Tolerances;
 import hotline.traffic.RecordedTrack;
 import hotline.traffic.RecordedTraffic;
 import hotline.traffic.TrackPoint;
@@ -16,8 +17,10 @@ import java.util.stream.LongStream;
  * A recorded flight whose times are counted from its first position.
  *
  * @param route what an officer would declare for it; see {@link SortiePlan}
+ * @param centreLine the same route without tolerances, by which its party spaces its own flights
  */
-record RecordedFlight(int number, FlownPath path, FlownRoute route) {
+record RecordedFlight(
+    int number, FlownPath path, Tolerances tolerances, FlownRoute route, FlownRoute centreLine) {
   static final int DURATION_MAX_S = 1_800;
 
   private static final int DURATION_MIN_S = 2 * Premises.RUN_UP_S;
@@ -25,8 +28,13 @@ record RecordedFlight(int number, FlownPath path, FlownRoute route) {
   private static final double CLIMB_MAX_FT_PER_S = 150;
   private static final int SMOOTHING_S = 4;
 
-  RecordedFlight(int number, FlownPath path) {
-    this(number, path, SortiePlan.of(path));
+  RecordedFlight(int number, FlownPath path, Tolerances tolerances) {
+    this(
+        number,
+        path,
+        tolerances,
+        SortiePlan.of(path, tolerances),
+        SortiePlan.of(path, Tolerances.NONE));
   }
 
   /** Returns whether the flight's level is locked, because it comes from or goes to an airfield. */
@@ -34,7 +42,7 @@ record RecordedFlight(int number, FlownPath path, FlownRoute route) {
     return Math.min(path.feetAt(0), path.feetAt(path.endS())) < Premises.TERMINAL_FT;
   }
 
-  /** Reads the unbroken flights of a compressed table. */
+  /** Reads the unbroken flights of a compressed table, and gives them the default tolerances. */
   static List<RecordedFlight> read(Path file) throws IOException {
     RecordedTraffic traffic = CompressedTables.read(file);
     List<RecordedFlight> flights = new ArrayList<>();
@@ -44,7 +52,7 @@ record RecordedFlight(int number, FlownPath path, FlownRoute route) {
           FlownPath path = smoothed(new RecordedTrack("", "", piece));
           if (LongStream.range(0, path.endS())
               .allMatch(each -> path.speedMpsAt(each) < FlownPath.SPEED_MAX_MPS)) {
-            flights.add(new RecordedFlight(flights.size(), path));
+            flights.add(new RecordedFlight(flights.size(), path, Tolerances.DEFAULT));
           }
         }
       }

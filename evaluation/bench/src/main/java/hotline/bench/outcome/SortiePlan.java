@@ -33,7 +33,7 @@ final class SortiePlan {
   private SortiePlan() {}
 
   /** Returns the route of a path that begins at the time 0. */
-  static FlownRoute of(FlownPath path) {
+  static FlownRoute of(FlownPath path, Tolerances tolerances) {
     long startUs = START_S * 1_000_000;
     var builder =
         new SortieBuilder(
@@ -41,7 +41,7 @@ final class SortiePlan {
                 new InputReader(startUs, List.of(), TermsDefaults.SEPARATION.datumMarginFt())),
             new SortieBuilder.Clauses(
                 TermsDefaults.SEPARATION, TermsDefaults.PLANNING, TermsDefaults.LIMITS),
-            new SortieBuilder.Options(Premises.PLAN_FEET_PER_MINUTE, Tolerances.NONE, false),
+            new SortieBuilder.Options(Premises.PLAN_FEET_PER_MINUTE, tolerances, false),
             path.positionAt(0, 0, 0),
             startUs);
     if (isAtAirfield(path, 0)) {

@@ -61,10 +61,11 @@ record StudiedFlight(
 
     /** Returns the route of this flight, or of a variant of it, at the planned time. */
     FlownRoute plannedRouteOf(RecordedFlight variant) {
-      return variant
-          .route()
-          .shifted((takeOffS - lateS() - SortiePlan.START_S) * 1_000_000)
-          .orElseThrow();
+      return atPlannedTime(variant.route());
+    }
+
+    FlownRoute atPlannedTime(FlownRoute route) {
+      return route.shifted((takeOffS - lateS() - SortiePlan.START_S) * 1_000_000).orElseThrow();
     }
 
     /** Returns whether the flight has not been timed for a near collision. */

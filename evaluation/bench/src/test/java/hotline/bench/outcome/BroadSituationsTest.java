@@ -16,7 +16,7 @@ class BroadSituationsTest extends StraightFlights {
   private static final Procedure LEVELS_READY = Procedure.BROAD_READY.withLevelsKeptBy(1);
   private static final FlownPath APPROACH = path(0, 0, 8_000, 90, 120, -20);
   private static final Days DAYS =
-      new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 1, 1);
+      new Days(List.of(precise(0, level(0)), precise(1, level(90))), 1, 1);
 
   /** The divided levels are cached by the number of a flight, so each flight has its own. */
   private static int lastNumber = 2_000;
@@ -135,7 +135,7 @@ class BroadSituationsTest extends StraightFlights {
       boolean isNorth, FlownPath path, Conduct conduct, int lateMinutes, int afterS) {
     int number = ++lastNumber;
     return new Draw(
-        new RecordedFlight(number, path),
+        precise(number, path),
         0x4b0000 + number,
         isNorth,
         conduct,

@@ -3,6 +3,7 @@ package hotline.bench.outcome;
 import hotline.bench.outcome.Arm.Procedure;
 import hotline.bench.outcome.StudiedFlight.Conduct;
 import hotline.bench.outcome.StudiedFlight.Draw;
+import hotline.flight.Tolerances;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,12 @@ abstract class StraightFlights {
   static final Conduct ACCEPTS = new Conduct(true, true, 0, 0);
   static final Conduct IGNORES = new Conduct(true, false, 0, 0);
   static final Conduct UNDECLARED = new Conduct(false, true, 0, 0);
-  static final DividedLevels LEVELS = new DividedLevels(List.of(new RecordedFlight(0, level(0))));
+  static final DividedLevels LEVELS = new DividedLevels(List.of(precise(0, level(0))));
+
+  /** Returns a flight that is declared without tolerances. */
+  static RecordedFlight precise(int number, FlownPath path) {
+    return new RecordedFlight(number, path, Tolerances.NONE);
+  }
 
   static DayEncounter.Result fly(DayEncounter encounter, Premises premises) {
     return fly(encounter, premises, Arm.Watch.ALL_AIRCRAFT);
@@ -56,7 +62,7 @@ abstract class StraightFlights {
   static Draw draw(
       int number, boolean isNorth, FlownPath path, Conduct conduct, int lateMinutes, int pair) {
     return new Draw(
-        new RecordedFlight(number, path),
+        precise(number, path),
         0x4b0000 + number,
         isNorth,
         conduct,

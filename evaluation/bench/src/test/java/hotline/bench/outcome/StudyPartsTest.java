@@ -82,8 +82,7 @@ class StudyPartsTest extends StraightFlights {
   void weightsAgreeWithTheRateOfCrossingFlights() {
     // At right angles and 200 m/s, the take-offs must be within 152.4 m * sqrt(2) / 200 m/s of
     // each other, which leaves three whole seconds. Half of all pairs are of different flights.
-    var days =
-        new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 16, 1);
+    var days = new Days(List.of(precise(0, level(0)), precise(1, level(90))), 16, 1);
     assertThat(days.collisionsPerHour()).isCloseTo(100 * 0.5 * 3 / 3_600, within(0.006));
     assertThat(days.weightOfChance() * days.collisionsPerHour())
         .isCloseTo(100 / 81.0, within(0.001));

@@ -81,7 +81,8 @@ class StudyPlanningTest extends StraightFlights {
 
   @Test
   void stepClimbIsDeclaredWhereItBegins() {
-    Sortie sortie = Objects.requireNonNull(SortiePlan.of(level(90).toLevel(22_000, 400)).sortie());
+    Sortie sortie =
+        Objects.requireNonNull(precise(1, level(90).toLevel(22_000, 400)).route().sortie());
     assertThat(sortie.legs()).hasSize(2);
     assertThat(sortie.legs().getLast().startUs() / 1_000_000 - SortiePlan.START_S)
         .isBetween(370L, 420L);
@@ -112,12 +113,12 @@ class StudyPlanningTest extends StraightFlights {
   @Test
   void dividedLevelsMoveOnlyTheLevelLeg() {
     FlownPath recorded = level(90).toLevel(29_000, 0);
-    FlownPath moved = LEVELS.atOwnLevels(new RecordedFlight(4, recorded), "north").path();
+    FlownPath moved = LEVELS.atOwnLevels(precise(4, recorded), "north").path();
     assertThat(moved.feetAt(200)).isEqualTo(recorded.feetAt(200));
     assertThat(moved.feetAt(330)).isEqualTo(27_000);
     assertThat(moved.feetAt(500)).isCloseTo(27_000, within(1.0));
 
-    var climb = new RecordedFlight(5, path(0, 0, 29_000, 90, 200, 25));
+    var climb = precise(5, path(0, 0, 29_000, 90, 200, 25));
     assertThat(LEVELS.atOwnLevels(climb, "north")).isSameAs(climb);
   }
 

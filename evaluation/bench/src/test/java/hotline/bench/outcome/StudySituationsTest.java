@@ -21,7 +21,7 @@ class StudySituationsTest extends StraightFlights {
   private static final Procedure LEVELS_ONLY = Procedure.NONE.withLevelsKeptBy(1);
   private static final Procedure LEVELS_READY = Procedure.BROAD_READY.withLevelsKeptBy(1);
   private static final Days DAYS =
-      new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 1, 1);
+      new Days(List.of(precise(0, level(0)), precise(1, level(90))), 1, 1);
 
   /** The divided levels are cached by the number of a flight, so each flight has its own. */
   private static int lastNumber = 1_000;
@@ -213,7 +213,7 @@ class StudySituationsTest extends StraightFlights {
   void flightOutsideItsPartysLevelsIsNamedAsTheCause() {
     Draw north =
         new Draw(
-            new RecordedFlight(++lastNumber, at(35_000, 60)),
+            precise(++lastNumber, at(35_000, 60)),
             0x4b0001,
             true,
             new Conduct(true, true, 0.95, 0),
@@ -223,7 +223,7 @@ class StudySituationsTest extends StraightFlights {
             0);
     Draw south =
         new Draw(
-            new RecordedFlight(++lastNumber, at(35_000, 120)),
+            precise(++lastNumber, at(35_000, 120)),
             0x4b0002,
             false,
             ACCEPTS,
@@ -308,7 +308,7 @@ class StudySituationsTest extends StraightFlights {
       boolean isNorth, FlownPath path, Conduct conduct, int lateMinutes, int afterS) {
     int number = ++lastNumber;
     return new Draw(
-        new RecordedFlight(number, path),
+        precise(number, path),
         0x4b0000 + number,
         isNorth,
         conduct,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 @LongTest
 class WatchedSituationsTest extends StraightFlights {
   private static final Days DAYS =
-      new Days(List.of(new RecordedFlight(0, level(0)), new RecordedFlight(1, level(90))), 1, 1);
+      new Days(List.of(precise(0, level(0)), precise(1, level(90))), 1, 1);
 
   @Test
   void sharedPositionsClearAHeadOnPair() {
