@@ -55,7 +55,7 @@ class BoardRowsBrowserTest {
 
   @BeforeAll
   static void declareAndPlanTheDay() throws Exception {
-    line = new TwoPartyLine(folder);
+    line = RealisticDay.createLine(folder);
     LineApi north = line.startNode(line.northData).api();
     LineApi south = line.startNode(line.southData).api();
     line.agreeOnFirstTerms();

@@ -27,7 +27,7 @@ class BothRoomsBrowserTest {
 
   @Test
   void openPagesFollowOffersKeepOutsAndHandovers(@TempDir Path folder) throws Exception {
-    try (TwoPartyLine line = new TwoPartyLine(folder);
+    try (TwoPartyLine line = RealisticDay.createLine(folder);
         Playwright playwright = OfficerBrowser.createPlaywright()) {
       LineApi north = line.startNode(line.northData).api();
       LineApi south = line.startNode(line.southData).api();

@@ -43,7 +43,7 @@ class DayBoardBrowserTest {
 
   @BeforeAll
   static void declareTheDay() throws Exception {
-    line = new TwoPartyLine(folder);
+    line = RealisticDay.createLine(folder);
     north = line.startNode(line.northData).api();
     LineApi south = line.startNode(line.southData).api();
     line.agreeOnFirstTerms();

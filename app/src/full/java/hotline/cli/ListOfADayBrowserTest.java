@@ -28,7 +28,7 @@ class ListOfADayBrowserTest {
   @Test
   void flightThatIsAboutToLeaveKeepsItsCardAndTheRestOfTheDayIsCounted(@TempDir Path folder)
       throws Exception {
-    try (TwoPartyLine line = new TwoPartyLine(folder);
+    try (TwoPartyLine line = RealisticDay.createLine(folder);
         Playwright playwright = OfficerBrowser.createPlaywright()) {
       LineApi north = line.startNode(line.northData).api();
       var _ = line.startNode(line.southData);

@@ -8,6 +8,7 @@ import hotline.api.query.LineApi;
 import hotline.api.view.Certainty;
 import hotline.api.view.FlightViews.Conflict;
 import hotline.testkit.Await;
+import hotline.testkit.PreciseRoutes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,7 +22,9 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
-/** A mixed day of 24 invented sorties for each party, with some forty conflicts between them. */
+/**
+ * A mixed day of 24 invented sorties for each party, with more than fifty conflicts between them.
+ */
 final class RealisticDay {
   private static final Instant FIRST_IN_SHEETS = Instant.parse("2027-03-04T06:00:00Z");
   private static final Pattern TAKE_OFF = Pattern.compile("(2027-03-04),(\\d\\d:\\d\\d)Z");
@@ -29,6 +32,14 @@ final class RealisticDay {
       DateTimeFormatter.ofPattern("yyyy-MM-dd,HH:mm'Z'").withZone(ZoneOffset.UTC);
 
   private RealisticDay() {}
+
+  /** Creates a line whose parties have the default tolerances. No node is started. */
+  static TwoPartyLine createLine(Path folder) throws IOException {
+    var line = new TwoPartyLine(folder);
+    PreciseRoutes.removeFrom(line.northData);
+    PreciseRoutes.removeFrom(line.southData);
+    return line;
+  }
 
   /** Declares South's day and then North's, on a line that has its first terms. */
   static void declare(TwoPartyLine line, Path folder, Instant firstTakeOff) throws Exception {

@@ -66,7 +66,7 @@ class TakeOffBrowserTest {
 
   @Test
   void lateFlightsAreDelayedReportedOrFollowedOnABusyDay() throws Exception {
-    try (TwoPartyLine line = new TwoPartyLine(folder);
+    try (TwoPartyLine line = RealisticDay.createLine(folder);
         SteeredTrafficFeed sky = new SteeredTrafficFeed();
         Playwright playwright = OfficerBrowser.createPlaywright()) {
       Files.writeString(

@@ -25,11 +25,23 @@ public final class PreciseRoutes {
   /** Adds the section to the settings in a data folder. */
   public static void setIn(Path data) throws IOException {
     Path file = data.resolve("hotline.toml");
-    String table =
-        VALUES.entrySet().stream()
-            .map(each -> each.getKey() + " = '" + each.getValue() + "'")
-            .sorted()
-            .collect(Collectors.joining(", ", SECTION + " = {", "}\n"));
-    Files.writeString(file, table + Files.readString(file));
+    Files.writeString(file, toToml() + Files.readString(file));
+  }
+
+  /** Removes the section that {@link #setIn} has added, so that the product's defaults apply. */
+  public static void removeFrom(Path data) throws IOException {
+    Path file = data.resolve("hotline.toml");
+    String settings = Files.readString(file);
+    if (!settings.contains(toToml())) {
+      throw new IllegalStateException(file + " lacks the precise figures");
+    }
+    Files.writeString(file, settings.replace(toToml(), ""));
+  }
+
+  private static String toToml() {
+    return VALUES.entrySet().stream()
+        .map(each -> each.getKey() + " = '" + each.getValue() + "'")
+        .sorted()
+        .collect(Collectors.joining(", ", SECTION + " = {", "}\n"));
   }
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A pilot of {@link FlownDayTest}, who uses the latitude that "What the pilot must do" in the
+ * A pilot of {@link FlownDayTest}, who keeps to the centre line, and uses the latitude in height that "What the pilot must do" in the
  * manual permits. The extremes of each latitude are as likely as the values between them.
  *
  * @param driftS how many seconds the aircraft loses after its take-off; negative if it gains time
@@ -23,11 +23,11 @@ record DayPilot(
     double rateFactor,
     double bandFraction,
     double orbitBearing) {
-  /** How early or late the default terms allow an aircraft to be. */
-  static final int MARGIN_S = 30;
+  /** How early or late the default tolerances allow an aircraft to be from its take-off on. */
+  static final int MARGIN_S = 120;
 
-  /** The part of the margin that pilots use. The rest covers the rounding of times to seconds. */
-  private static final int USED_MARGIN_S = MARGIN_S - 2;
+  /** The part of the margin that pilots use, which a change of speed makes up in five minutes. */
+  private static final int USED_MARGIN_S = 28;
 
   private static final int DRIFT_DURATION_S = 300;
 
@@ -93,8 +93,8 @@ record DayPilot(
   }
 
   /**
-   * Flies a route. A pilot who leaves within the margin of the planned time stays within it. Any
-   * other stays within the margin of the real take-off.
+   * Flies a route. A pilot who leaves within the used margin of the planned time stays within it. Any
+   * other stays within that margin of the real take-off.
    *
    * @param clearances what the pilot was told, oldest first. The first applies from the take-off.
    */

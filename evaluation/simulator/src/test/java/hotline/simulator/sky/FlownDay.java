@@ -6,6 +6,7 @@ import hotline.api.view.EnteredFlight;
 import hotline.api.view.FlightViews;
 import hotline.simulator.sky.DayPilot.Track;
 import hotline.simulator.world.Machine;
+import hotline.testkit.PreciseRoutes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -111,7 +112,8 @@ final class FlownDay implements AutoCloseable {
     random = new SplittableRandom(seed);
     schedule = new DaySchedule(random);
     schedule.entries().stream().map(DayFlight::new).forEach(flights::add);
-    Map<String, Object> settings = conduct == Conduct.STRAYING ? letPilotsStray() : Map.of();
+    Map<String, Object> settings = new HashMap<>(conduct == Conduct.STRAYING ? letPilotsStray() : Map.of());
+    settings.put(PreciseRoutes.SECTION, Map.of());
     List<SkyFeed> feeds =
         PARTIES.stream()
             .map(each -> new SkyFeed(each, "adsb", FeedFormat.AIRCRAFT_JSON, 0, 0))

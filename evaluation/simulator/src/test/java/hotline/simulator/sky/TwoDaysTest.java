@@ -17,6 +17,7 @@ import hotline.node.peer.PeerEndpoints;
 import hotline.simulator.world.Machine;
 import hotline.simulator.world.SimClock;
 import hotline.testkit.GateTest;
+import hotline.testkit.PreciseRoutes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -185,6 +186,7 @@ class TwoDaysTest {
     static Day play(Secrets secrets) {
       try (var scene = new Scene()) {
         scene.set("disclosure", "broad");
+        scene.set(PreciseRoutes.SECTION, Map.of());
         var _ = secrets.aircraft().apply(scene);
         var day = new Day(scene);
         scene.sky().observe(day::record);
@@ -198,6 +200,7 @@ class TwoDaysTest {
     static Day change(Patrol patrol) {
       try (var scene = new Scene()) {
         scene.set("disclosure", "broad");
+        scene.set(PreciseRoutes.SECTION, Map.of());
         var day = new Day(scene);
         scene.sky().observe(day::record);
         scene.north.submits(patrol.declare("HAWK4"));
