@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * A pilot of {@link FlownDayTest}, who keeps to the centre line, and uses the latitude in height that "What the pilot must do" in the
- * manual permits. The extremes of each latitude are as likely as the values between them.
+ * A pilot of {@link FlownDayTest}, who keeps to the centre line, and uses the latitude in height
+ * that "What the pilot must do" in the manual permits. The extremes of each latitude are as likely
+ * as the values between them.
  *
  * @param driftS how many seconds the aircraft loses after its take-off; negative if it gains time
  * @param reactionS how long the pilot waits before setting out for a level
@@ -93,8 +94,8 @@ record DayPilot(
   }
 
   /**
-   * Flies a route. A pilot who leaves within the used margin of the planned time stays within it. Any
-   * other stays within that margin of the real take-off.
+   * Flies a route. A pilot who leaves within the used margin of the planned time stays within it.
+   * Any other stays within that margin of the real take-off.
    *
    * @param clearances what the pilot was told, oldest first. The first applies from the take-off.
    */

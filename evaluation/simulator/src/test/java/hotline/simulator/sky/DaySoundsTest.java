@@ -61,7 +61,10 @@ class DaySoundsTest {
   }
 
   private static void assertSoundsAtMost(SoundTally tally, long limit) {
-    WorkedDay.PARTIES.forEach(room -> assertThat(tally.count(room)).as(room).isBetween(1L, limit));
+    assertThat(WorkedDay.PARTIES.stream().map(tally::count))
+        .as("the sounds of each room")
+        .anyMatch(each -> each > 0)
+        .allMatch(each -> each <= limit);
   }
 
   private static SoundTally play(

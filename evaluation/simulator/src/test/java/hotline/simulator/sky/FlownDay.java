@@ -112,7 +112,8 @@ final class FlownDay implements AutoCloseable {
     random = new SplittableRandom(seed);
     schedule = new DaySchedule(random);
     schedule.entries().stream().map(DayFlight::new).forEach(flights::add);
-    Map<String, Object> settings = new HashMap<>(conduct == Conduct.STRAYING ? letPilotsStray() : Map.of());
+    Map<String, Object> settings =
+        new HashMap<>(conduct == Conduct.STRAYING ? letPilotsStray() : Map.of());
     settings.put(PreciseRoutes.SECTION, Map.of());
     List<SkyFeed> feeds =
         PARTIES.stream()

@@ -102,29 +102,29 @@ class TwoDaysTest {
                   .aircraft("HAWK1", 8, 0)
                   .flies(0, 300, 15_000)
                   .at(300)
-                  .turnsTo(25, 3)
+                  .turnsTo(60, 3)
                   .at(420)
                   .turnsTo(0, -3)
                   .at(620)
                   .turns(6),
-          new Route(7_320, 7_900, List.of(7, 8, 7, 52)),
-          new Route(7_400, 7_950, List.of(7, 8, 14, 30, 7, 52)),
-          new Route(7_320, 7_900, List.of(7, 52, 7, 8)),
-          new Patrol(7_300, List.of(9, 10, 9, 104), 240, 20, 5),
-          new Route(120, 300, List.of(8, 20, 8, 35)),
-          List.of(70, 200, 430));
+          new Route(7_320, 7_880, List.of(7, 8, 7, 52)),
+          new Route(7_400, 7_890, List.of(7, 8, 14, 30, 7, 52)),
+          new Route(7_320, 7_880, List.of(7, 52, 7, 8)),
+          new Patrol(7_330, List.of(9, 10, 9, 104), 240, 20, 5),
+          new Route(180, 360, List.of(8, 20, 8, 35)),
+          List.of(130, 260, 490));
 
   /** The aircraft keeps to its route, and the later routes meet nothing. */
   private static final Secrets SOUTHBOUND =
       new Secrets(
-          new Route(270, 750, List.of(20, 50, 20, 10)),
-          scene -> scene.aircraft("HAWK1", 20, 70).flies(180, 300, 15_000).at(700).turns(6),
-          new Route(7_700, 7_980, List.of(22, 40, 21, 36, 22, 30, 21, 26, 22, 20)),
+          new Route(210, 690, List.of(20, 50, 20, 10)),
+          scene -> scene.aircraft("HAWK1", 20, 65).flies(180, 300, 15_000).at(640).turns(6),
+          new Route(7_640, 7_920, List.of(22, 40, 21, 36, 22, 30, 21, 26, 22, 20)),
           new Route(7_330, 7_500, List.of(22, 24, 22, 36)),
           new Route(7_320, 7_480, List.of(22, 35, 22, 25)),
           new Patrol(7_400, List.of(19, 11, 18, 106), 250, 23, 8),
           new Route(400, 560, List.of(21, 35, 21, 22)),
-          List.of(310, 660));
+          List.of(310, 550));
 
   @Test
   void southReceivesTheSameBytesOnBothDays() {
@@ -155,12 +155,21 @@ class TwoDaysTest {
 
   @Test
   void changesInFlightRevealNothingAboutWhereTheAircraftIs() {
-    Day first = Day.change(new Patrol(-3_000, List.of(13, 19, 13, 104), 120, 30, 2));
-    Day second = Day.change(new Patrol(-2_950, List.of(15, 21, 16, 106), 122, 33, 3));
+    assertThat(versionsAfterChanges(Map.of()))
+        .as("the margin leaves open where the aircraft turns, so only the stay fits the blocks")
+        .containsExactly(1, 2, 3, 4);
+    assertThat(versionsAfterChanges(PreciseRoutes.VALUES))
+        .as("only the climb leaves the blocks of a precise flight")
+        .containsExactly(1, 2, 2, 2);
+  }
+
+  private static List<Integer> versionsAfterChanges(Map<String, String> tolerances) {
+    Day first = Day.change(new Patrol(-3_000, List.of(13, 19, 13, 104), 120, 30, 2), tolerances);
+    Day second = Day.change(new Patrol(-2_950, List.of(15, 21, 16, 106), 122, 33, 3), tolerances);
 
     assertThat(second.received).containsExactlyElementsOf(first.received);
     assertThat(second.patrolRoute).isNotEqualTo(first.patrolRoute);
-    assertThat(first.versions).as("only the climb leaves the blocks").containsExactly(1, 2, 2, 2);
+    return first.versions;
   }
 
   private static String timeAt(int second) {
@@ -197,10 +206,10 @@ class TwoDaysTest {
     }
 
     /** Makes all four changes to a patrol that is in its orbit. */
-    static Day change(Patrol patrol) {
+    static Day change(Patrol patrol, Map<String, String> tolerances) {
       try (var scene = new Scene()) {
         scene.set("disclosure", "broad");
-        scene.set(PreciseRoutes.SECTION, Map.of());
+        scene.set(PreciseRoutes.SECTION, tolerances);
         var day = new Day(scene);
         scene.sky().observe(day::record);
         scene.north.submits(patrol.declare("HAWK4"));
@@ -310,7 +319,10 @@ class TwoDaysTest {
           Objects.requireNonNull(
               scene.north.api().departures().takeOff(flight).orElseThrow().answer());
       TakeOffApi.TakeOffOption option =
-          answer.options().stream().filter(each -> !each.amends()).findFirst().orElseThrow();
+          answer.options().stream()
+              .filter(each -> !each.amends())
+              .findFirst()
+              .orElseThrow(() -> new AssertionError("every option amends the blocks: " + answer));
       var _ =
           scene
               .sky()
@@ -340,7 +352,7 @@ class TwoDaysTest {
      * Plays the first quarter of an hour, with an officer who reports every state that is proposed.
      */
     private void fly(List<Integer> readyS) {
-      for (int second = 70; second <= 930; second += 10) {
+      for (int second = 130; second <= 930; second += 10) {
         scene.playUntil(second);
         if (readyS.contains(second)) {
           pressReady();
