@@ -14,10 +14,12 @@ import java.util.Map;
 
 /** Declares invented sorties. */
 final class Sorties {
+  private static final String PRECISE_FIGURES = "width 0 NM, margin 30 s, ";
+
   private Sorties() {}
 
   /**
-   * Returns the declaration of a sortie.
+   * Returns the declaration of a sortie without tolerances, which a chapter can time to the minute.
    *
    * @param minutes the time from the current minute until the take-off; negative if it is past
    * @param legs the sortie in the notation of the manual
@@ -25,9 +27,10 @@ final class Sorties {
   static NoticeRequest.Declare of(String callsign, long minutes, String legs) {
     Instant takeOff =
         Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(minutes));
-    return of(callsign, DemoNames.TRAINING_CATEGORY, takeOff, legs);
+    return of(callsign, DemoNames.TRAINING_CATEGORY, takeOff, legs.replaceFirst("\\[", "[" + PRECISE_FIGURES));
   }
 
+  /** Returns the declaration of a sortie with the default tolerances. */
   static NoticeRequest.Declare of(String callsign, String category, Instant takeOff, String legs) {
     return NoticeRequest.Declare.builder(category)
         .label(callsign)
