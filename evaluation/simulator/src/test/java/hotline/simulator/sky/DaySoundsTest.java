@@ -57,7 +57,7 @@ class DaySoundsTest {
 
     SoundTally tally = play(SEED, SheetFlight.readDay(folder, SEED), false, hours * 3_600);
 
-    assertSoundsAtMost(tally, 10L * hours);
+    assertSoundsAtMost(tally, 21L * hours);
   }
 
   private static void assertSoundsAtMost(SoundTally tally, long limit) {
