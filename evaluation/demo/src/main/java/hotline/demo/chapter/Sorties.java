@@ -27,7 +27,11 @@ final class Sorties {
   static NoticeRequest.Declare of(String callsign, long minutes, String legs) {
     Instant takeOff =
         Instant.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(minutes));
-    return of(callsign, DemoNames.TRAINING_CATEGORY, takeOff, legs.replaceFirst("\\[", "[" + PRECISE_FIGURES));
+    return of(
+        callsign,
+        DemoNames.TRAINING_CATEGORY,
+        takeOff,
+        legs.replaceFirst("\\[", "[" + PRECISE_FIGURES));
   }
 
   /** Returns the declaration of a sortie with the default tolerances. */
