@@ -51,7 +51,7 @@ class StudyPlanningTest extends StraightFlights {
                 new StudiedFlight(each)
                     .with(
                         FlightAirspace.exact(
-                            each.plannedRouteOf(variantOf.apply(each.recorded())))))
+                            each.atPlannedTime(variantOf.apply(each.recorded()).centreLine()))))
             .toList();
     int flownLosses = 0;
     for (int i = 1; i < north.size(); i++) {
