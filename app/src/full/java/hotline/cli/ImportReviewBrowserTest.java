@@ -40,7 +40,7 @@ class ImportReviewBrowserTest {
   @Test
   void dayIsReviewedInEachLanguageAndThenAnsweredAndDeclared(@TempDir Path folder)
       throws Exception {
-    try (TwoPartyLine line = new TwoPartyLine(folder);
+    try (TwoPartyLine line = RealisticDay.createLine(folder);
         Playwright playwright = OfficerBrowser.createPlaywright()) {
       LineApi north = line.startNode(line.northData).api();
       line.startNode(line.southData);
