@@ -1,7 +1,5 @@
 package hotline.simulator.world;
 
-import hotline.node.peer.Heartbeat;
-import hotline.node.peer.LinkStatus;
 import hotline.node.peer.PeerEndpoints;
 import hotline.node.peer.PeerEndpoints.Call;
 import hotline.node.peer.PeerEndpoints.Log;
@@ -16,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +27,7 @@ public final class Network {
   private static final int LATENCY_US_MAX = 2_000;
   private static final int DELIVERY_DELAY_MAX_MS = 20_000;
 
-  /** How long the record version from a heartbeat is used before the next one replaces it. */
-  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
-
   private final World world;
-  private boolean reportsRecordVersion;
 
   /** The probability, in thousandths, that a call is lost. */
   private int callLossPermille;
@@ -95,15 +88,6 @@ public final class Network {
   /** Installs a filter that can alter the calls which a party's node makes. */
   public void filterOutgoingCalls(String party, UnaryOperator<PeerTransport> filter) {
     outgoingCallFilterByParty.put(party, filter);
-  }
-
-  /**
-   * Makes the transports report the host's record version, as the real one does. An idle follower
-   * then seldom fetches and verifies the checkpoints. The version bypasses filters and random
-   * faults.
-   */
-  public void reportRecordVersion() {
-    reportsRecordVersion = true;
   }
 
   /** Sets the probability of each kind of call fault, in thousandths. */
@@ -207,11 +191,6 @@ public final class Network {
       }
 
       @Override
-      public LinkStatus linkStatus(String party) {
-        return transport.linkStatus(party);
-      }
-
-      @Override
       public void close() {}
     };
   }
@@ -225,28 +204,8 @@ public final class Network {
      */
     private final Map<String, Long> delayedArrivalNsByCallAndParty = new HashMap<>();
 
-    private Optional<String> hostsRecordVersion = Optional.empty();
-    private long nextHeartbeatNs;
-
     SimulatedTransport(Machine caller) {
       this.caller = caller;
-    }
-
-    @Override
-    public LinkStatus linkStatus(String party) {
-      if (!reportsRecordVersion
-          || !party.equals(world.hostParty())
-          || !world.machine(party).isUp()
-          || cutAtNsByLink.containsKey(linkKey(caller.party(), party))) {
-        return LinkStatus.UNMEASURED;
-      }
-      long nowNs = world.eventQueue().nowNs();
-      if (nowNs >= nextHeartbeatNs) {
-        nextHeartbeatNs = nowNs + HEARTBEAT_INTERVAL.toNanos();
-        hostsRecordVersion =
-            Optional.of(Heartbeat.recordStateDigest(world.machine(party).peerEndpoints()));
-      }
-      return new LinkStatus(Duration.ZERO, Integer.MAX_VALUE, hostsRecordVersion);
     }
 
     @Override

@@ -42,6 +42,7 @@ class DaySoundsTest {
   void denseSlice() {
     SoundTally tally = play(SEED, DenseSlice.flights(SEED), true, DenseSlice.DURATION_S);
 
+    assertEachRoomSounds(tally);
     assertSoundsAtMost(tally, 130);
   }
 
@@ -57,7 +58,12 @@ class DaySoundsTest {
 
     SoundTally tally = play(SEED, SheetFlight.readDay(folder, SEED), false, hours * 3_600);
 
+    assertEachRoomSounds(tally);
     assertSoundsAtMost(tally, 21L * hours);
+  }
+
+  private static void assertEachRoomSounds(SoundTally tally) {
+    WorkedDay.PARTIES.forEach(room -> assertThat(tally.count(room)).as(room).isPositive());
   }
 
   private static void assertSoundsAtMost(SoundTally tally, long limit) {

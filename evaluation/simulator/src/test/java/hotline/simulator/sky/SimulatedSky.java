@@ -87,7 +87,6 @@ final class SimulatedSky implements AutoCloseable {
       Map<String, Object> settings,
       List<AgreedLine> lines) {
     world = new World(new Seed(seed), 2);
-    world.network().reportRecordVersion();
     aircraft.forEach(
         each -> noise.put(each, new SplittableRandom(seed << 32 ^ each.callsign.hashCode())));
     this.feeds = feeds;

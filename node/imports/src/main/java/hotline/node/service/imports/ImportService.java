@@ -7,6 +7,7 @@ import hotline.api.input.SortieSetting;
 import hotline.api.query.ImportApi;
 import hotline.api.request.NoticeRequest;
 import hotline.api.view.FlightViews;
+import hotline.flight.Tolerances;
 import hotline.formats.AirspaceFile;
 import hotline.formats.AirspaceItem;
 import hotline.formats.RouteFile;
@@ -300,11 +301,9 @@ public final class ImportService implements ImportApi {
     SpreadsheetReview.Environment line = flights.environment();
     Map.Entry<ReadingKey, SortieList> reading = lastSorties;
     if (reading == null || !reading.getKey().equals(key)) {
-      reading =
-          Map.entry(
-              key,
-              RouteFileConverter.convert(
-                  routes, opened.settings(), context.config().tolerances(), key.points(), line));
+      Tolerances usual = context.config().tolerances();
+      var read = RouteFileConverter.convert(routes, opened.settings(), usual, key.points(), line);
+      reading = Map.entry(key, read);
       lastSorties = reading;
     }
     return new SortieReview(reading.getValue(), line);

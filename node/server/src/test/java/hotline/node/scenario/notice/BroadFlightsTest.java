@@ -209,6 +209,7 @@ class BroadFlightsTest {
         var statement = connection.createStatement()) {
       statement.execute("DROP TABLE private_route");
       statement.execute("DROP TABLE private_volume");
+      statement.execute("DROP TABLE sortie_legs");
       statement.execute("VACUUM");
     }
     SqliteDamage.deleteRecoveryCopy(file);
