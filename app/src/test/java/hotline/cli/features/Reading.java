@@ -177,6 +177,25 @@ record Reading(String party, String command, JsonNode output) {
         && older.asString("").matches("N-\\w{5}");
   }
 
+  /** Returns whether a newer build names only the level of a block that is 1 ft high. */
+  private static boolean isSameLevel(String path, JsonNode newer, JsonNode older) {
+    return path.endsWith("/band/text")
+        && newer
+            .asString("")
+            .equals(older.asString("").replaceFirst("^(FL0?(\\d+))–\\2(?:01) ft STD$", "$1"));
+  }
+
+  /**
+   * Returns whether a newer build has estimated where and when two corridors meet. It must give the
+   * saved place to within 0.001°, which is about 100 m.
+   */
+  private static boolean isEstimatedMeeting(String path, JsonNode newer, JsonNode older) {
+    return path.matches(".*: arrangement list: /\\d+/closestAt")
+        ? older.isNull() && newer.isString()
+        : path.matches(".*: arrangement list: /\\d+/place/(lat|lng)Nanodegrees")
+            && Math.abs(newer.asLong() - older.asLong()) <= 1_000_000;
+  }
+
   private static boolean isSamePhrase(JsonNode newer, JsonNode older) {
     return newer.isString()
         && older.isString()
@@ -204,6 +223,8 @@ record Reading(String party, String command, JsonNode output) {
     } else if (!saved.equals(other)
         && !isSameRoundedTime(path, saved, other)
         && !isSamePlace(path, other, saved)
+        && !isSameLevel(path, other, saved)
+        && !isEstimatedMeeting(path, other, saved)
         && !isSamePhrase(other, saved)
         && !isLabelOfEndedFlight(path, other, saved)
         && !(SPOKEN_AREA_PATH_PATTERN.matcher(path).matches()
