@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hotline.airspace.Position;
 import hotline.airspace.typed.TypedDistance;
+import hotline.api.view.SpreadsheetViews;
 import hotline.api.view.SpreadsheetViews.ImportQuestion;
 import hotline.testkit.Chance;
 import java.time.LocalDate;
@@ -103,6 +104,8 @@ final class RandomPlan {
   Score check(byte[] file, String description) {
     Map<String, String> values = new HashMap<>(savedAnswers);
     Set<String> saved = new HashSet<>(savedAnswers.keySet());
+    // The officer has accepted the ordinary remark, but none of the traps.
+    values.put(SpreadsheetViews.REMARKS_SETTING, SpreadsheetViews.digestOf("survey"));
     int right = 0;
     for (int round = 0; round < QUESTION_ROUNDS_MAX; round++) {
       SpreadsheetReview review = Reviews.review(file, new Mapping(values, saved));

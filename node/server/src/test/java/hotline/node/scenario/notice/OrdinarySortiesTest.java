@@ -309,16 +309,15 @@ class OrdinarySortiesTest {
     }
   }
 
-  /** A block is at least 1 ft high, so the level that is exactly 1,000 ft above it is not clear. */
   @ParameterizedTest
-  @CsvSource({"FL190, true", "FL200, false", "FL211, true"})
+  @CsvSource({"FL190, true", "FL200, false", "FL210, true"})
   void transitAtTheNextLevelIsClearOfAnOrbitAtOneLevel(String level, boolean isClear) {
     declare(line.south(), request(place(30, 0) + " [FL200, stay 40 min, 10 NM]", later));
     assertThat(isFree(transit(0, level, ""))).isEqualTo(isClear);
   }
 
   @ParameterizedTest
-  @CsvSource({"FL190", "FL211"})
+  @CsvSource({"FL190", "FL210"})
   void transitAtTheNextLevelIsClearOfACorner(String level) {
     declare(
         line.south(),
@@ -408,7 +407,8 @@ class OrdinarySortiesTest {
 
   private NoticeRequest.Declare transit(int north, String level, String details) {
     return request(
-        "%s [%s, 300 kt%s] to %s".formatted(place(0, north), level, details, place(60, north)),
+        "%s [airborne, %s, 300 kt%s] to %s"
+            .formatted(place(0, north), level, details, place(60, north)),
         later);
   }
 
