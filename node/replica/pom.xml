@@ -34,7 +34,7 @@
           <execution>
             <goals><goal>test-jar</goal></goals>
             <configuration>
-              <includes><include>**/DirectSequencer*</include></includes>
+              <includes><include>**/DirectSequencer*</include><include>**/BlockingSequencer*</include></includes>
               <!-- Maven resolves this jar even if it compiles no test. -->
               <skip>false</skip>
             </configuration>
