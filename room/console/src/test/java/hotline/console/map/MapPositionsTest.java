@@ -56,7 +56,13 @@ class MapPositionsTest {
             .toList();
     var volume =
         new FlightViews.Volume(
-            0, List.of(), null, Samples.bandInFeet(0, 100), Samples.NOW, Samples.NOW, lines);
+            0,
+            List.of(),
+            null,
+            Samples.bandInFeet(0, 100),
+            Samples.NOW,
+            Samples.NOW.plusSeconds(25),
+            lines);
     assertThat(MapPath.waypoints(List.of(volume)).getFirst())
         .containsExactly(
             new MapPath.Waypoint(0, -500_000_000L, -179_250_000_000L, 31_000),
