@@ -77,7 +77,7 @@ class KeepOutBrowserTest {
     north
         .navigateTo("/notices/new")
         .fillField("label", "NOR3")
-        .fillField("where", "47.46 N 8.55 E to 46.22 N 7.33 E")
+        .fillField("where", "47.45 N 8.54 E to 46.23 N 7.34 E")
         .fillField("levels", "FL180")
         .fillField("when", "+8")
         .fillField("speed", "250 kt")

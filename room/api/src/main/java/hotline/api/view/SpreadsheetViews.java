@@ -17,6 +17,8 @@ public final class SpreadsheetViews {
   public static final String WORKBOOK_MEDIA_TYPE =
       "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
+  private static final String DAYS_SETTING = "days";
+
   /** The settings whose value is the heading of a column. */
   public static final List<String> COLUMN_SETTING_NAMES =
       List.of(
@@ -44,7 +46,7 @@ public final class SpreadsheetViews {
           "from-longitude",
           "to-latitude",
           "to-longitude",
-          "days");
+          DAYS_SETTING);
 
   /** The setting that lists the columns that do not describe the flight, separated by bars. */
   public static final String IGNORE_SETTING = "ignore";
@@ -81,6 +83,7 @@ public final class SpreadsheetViews {
   /** The key of a note that quotes a remark of the sheet. Only the console receives such notes. */
   public static final String REMARK_KEY = "spreadsheet.remark";
 
+  /** All settings, in the order in which the API lists them. New ones are added at the end. */
   public static final List<String> SETTING_NAMES =
       Stream.of(
               List.of(
@@ -92,12 +95,12 @@ public final class SpreadsheetViews {
                   "height-unit",
                   "height-reference",
                   "radius-unit"),
-              COLUMN_SETTING_NAMES,
+              COLUMN_SETTING_NAMES.stream().filter(name -> !name.equals(DAYS_SETTING)).toList(),
               List.of(IGNORE_SETTING, "date-default", "points"),
-              List.of(ENDS_SETTING, LEGS_SETTING, REMARKS_SETTING),
               SOURCE_SETTING_NAMES,
               TIMETABLE_SETTING_NAMES,
-              List.of(ImportApi.DISCLOSURE_SETTING_NAME))
+              List.of(ImportApi.DISCLOSURE_SETTING_NAME),
+              List.of(DAYS_SETTING, ENDS_SETTING, LEGS_SETTING, REMARKS_SETTING))
           .flatMap(List::stream)
           .toList();
 
