@@ -142,7 +142,9 @@ class KeepOutBrowserTest {
         .fillField("speed", "250 kt")
         .awaitText("#check-said", "Crosses 1 keep-out")
         .pressButton("Avoid it with a start")
-        .awaitText("#check-said", "No conflict");
+        .awaitText("#check-said", "Not known");
+    // That headline appears only if no keep-out is crossed. Its cause is the suspension.
+    assertThat(north.textOf("#check")).contains("The record will refuse this flight");
     assertThat(north.locateAll("#flight [name=when]").inputValue())
         .matches("[-0-9]+ \\d\\d:\\d\\dZ");
   }

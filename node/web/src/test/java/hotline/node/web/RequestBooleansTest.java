@@ -35,6 +35,7 @@ class RequestBooleansTest {
               Map.of("watch", "CROSSING_SOUND", "subject", "river", "post", "a", "officer", "b")),
           new Required("keep-outs/{id}/checking", "checked", Map.of("officer", "b")),
           new Required("notices/{id}/meeting", "intended", Map.of("other", "a")),
+          new Required("points/mark", "airfield", Map.of("name", "a")),
           new Required("positions/sending", "on", Map.of("party", "south")),
           new Required("positions/receiving", "on", Map.of("party", "south")),
           new Required("reviews", "stands", Map.of("wordings", List.of(), "officer", "b")),
