@@ -2,6 +2,7 @@ package hotline.cli.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.PreciseRoutes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -30,6 +31,8 @@ final class BroadLine {
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
     site.foundEastSouthLine();
+    // Only a path contains the digits of its route, and so can show that they are not disclosed.
+    PreciseRoutes.setIn(site.path("south"));
     site.start("east", "south");
     site.agreeOnTerms("--category transit");
     site.openLine();

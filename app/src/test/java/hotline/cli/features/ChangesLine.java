@@ -4,6 +4,7 @@ import static hotline.cli.features.SortieLine.awaitFlight;
 import static hotline.cli.features.SortieLine.declare;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hotline.testkit.PreciseRoutes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -48,6 +49,7 @@ final class ChangesLine {
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
     site.foundEastSouthLine();
+    PreciseRoutes.setIn(site.path("south"));
     Files.writeString(site.path("password.txt"), SiteVisitor.PASSWORD);
     site.run("south", "officer add duty --role supervisor --password-file FOLDER/password.txt");
     site.start("east", "south");

@@ -69,6 +69,7 @@ class RequestBooleansTest {
           "plan moveHeld",
           "plan moveStays",
           "plan twiceAsFar",
+          "points airfield",
           "watch/{post}/take read");
 
   private record Required(String path, String member, Map<String, Object> otherMembers) {}
