@@ -46,7 +46,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(120)
 class AccessSituationsTest {
-  private static final String END_OF_STREAM = "\r\n0\r\n\r\n";
 
   private static ServedLine line;
   private static Path data;
@@ -248,7 +247,7 @@ class AccessSituationsTest {
     RawHttpClient stream = line.openStream("/events", earlier);
     String form = line.signInForm(line.addOfficer(), PASSWORD);
     String later = line.openSession(form.replace("Origin:", earlier + "\r\nOrigin:"));
-    stream.readThrough(END_OF_STREAM);
+    stream.skipChunkedBody();
     assertThat(line.statusOf(line.head("GET /", earlier))).isEqualTo(401);
     line.assertSounds(stream.call(line.stop(later)));
   }
@@ -264,7 +263,7 @@ class AccessSituationsTest {
     accounts.updateAccount(name, each -> each.asDisabledAt(Instant.now()));
     assertThat(page.readCloseCode()).isEqualTo(1000);
     for (RawHttpClient stream : streams) {
-      stream.readThrough(END_OF_STREAM);
+      stream.skipChunkedBody();
       assertThat(stream.call(line.stop(session)).status()).isIn(401, 429);
     }
     assertSucceeded(line.north().api().submit(new CallRequest.HangUp(call)));
@@ -313,7 +312,7 @@ class AccessSituationsTest {
     RawHttpClient stream = line.openStream("/events", session);
     ApiToken.rotate(data.resolve("api.token"));
     assertThat(page.readCloseCode()).isEqualTo(1000);
-    stream.readThrough(END_OF_STREAM);
+    stream.skipChunkedBody();
     assertThat(line.statusOf(pressOn(unused))).isIn(401, 429);
     assertThat(officer.readThrough(line.assertStopsPass())).contains("event:entry");
     assertSucceeded(line.north().api().submit(new CallRequest.HangUp(call)));
@@ -327,7 +326,7 @@ class AccessSituationsTest {
     RawHttpClient stream = line.openStream("/line/v1/events", token);
     ScopedTokens.inDataFolder(data).revoke("panel");
     String successor = newToken("panel", TokenScope.URGENT);
-    stream.readThrough(END_OF_STREAM);
+    stream.skipChunkedBody();
     assertThat(program.call(line.head("GET /line/v1/line", token)).status()).isIn(401, 429);
     line.assertSounds(program.call(line.stop(successor)));
   }

@@ -68,6 +68,15 @@ final class RawHttpClient implements Closeable {
     return text.toString();
   }
 
+  /** Reads a whole chunked body. It is empty if a stream has ended before its first event. */
+  void skipChunkedBody() throws IOException {
+    int size;
+    do {
+      size = Integer.parseInt(readThrough("\r\n").strip(), 16);
+      in.skipNBytes(size + 2L);
+    } while (size > 0);
+  }
+
   /** Reads until the node closes the connection. */
   String readToEnd() throws IOException {
     return new String(in.readAllBytes(), ISO_8859_1);
