@@ -143,7 +143,7 @@ class KeepOutBrowserTest {
         .awaitText("#check-said", "Crosses 1 keep-out")
         .pressButton("Avoid it with a start")
         .awaitText("#check-said", "Not known");
-    // That headline appears only if no keep-out is crossed. Its cause is the suspension.
+    // The flight now avoids the keep-out, but it is not called clear while the line is suspended.
     assertThat(north.textOf("#check")).contains("The record will refuse this flight");
     assertThat(north.locateAll("#flight [name=when]").inputValue())
         .matches("[-0-9]+ \\d\\d:\\d\\dZ");

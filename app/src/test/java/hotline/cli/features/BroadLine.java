@@ -31,7 +31,8 @@ final class BroadLine {
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
     site.foundEastSouthLine();
-    // Only a path contains the digits of its route, and so can show that they are not disclosed.
+    // The checks search the volumes for the route's coordinates. A precise route has them in its
+    // paths, whereas a route with a width has only the corners of its blocks.
     PreciseRoutes.setIn(site.path("south"));
     site.start("east", "south");
     site.agreeOnTerms("--category transit");

@@ -49,6 +49,7 @@ final class ChangesLine {
   /** Writes the line into the empty folder of a site, and stops its nodes. */
   static void write(LineSite site) throws Exception {
     site.foundEastSouthLine();
+    // With the default margin of time, the delay of LATE would not fit within its blocks.
     PreciseRoutes.setIn(site.path("south"));
     Files.writeString(site.path("password.txt"), SiteVisitor.PASSWORD);
     site.run("south", "officer add duty --role supervisor --password-file FOLDER/password.txt");

@@ -177,7 +177,9 @@ record Reading(String party, String command, JsonNode output) {
         && older.asString("").matches("N-\\w{5}");
   }
 
-  /** Returns whether a newer build names only the level of a block that is 1 ft high. */
+  /**
+   * Returns whether both texts name one level, as {@code FL220} and {@code FL220–22001 ft STD} do.
+   */
   private static boolean isSameLevel(String path, JsonNode newer, JsonNode older) {
     return path.endsWith("/band/text")
         && newer
@@ -186,8 +188,9 @@ record Reading(String party, String command, JsonNode output) {
   }
 
   /**
-   * Returns whether a newer build has estimated where and when two corridors meet. It must give the
-   * saved place to within 0.001°, which is about 100 m.
+   * Returns whether a difference is due to the estimate of where and when two routes with a width
+   * meet. Releases up to 0.11.0 gave no time for that meeting. The estimated position may differ
+   * from the saved one by up to 0.001°, which is about 100 m.
    */
   private static boolean isEstimatedMeeting(String path, JsonNode newer, JsonNode older) {
     return path.matches(".*: arrangement list: /\\d+/closestAt")

@@ -104,7 +104,8 @@ final class RandomPlan {
   Score check(byte[] file, String description) {
     Map<String, String> values = new HashMap<>(savedAnswers);
     Set<String> saved = new HashSet<>(savedAnswers.keySet());
-    // The officer has accepted the ordinary remark, but none of the traps.
+    // The harmless remark "survey" is accepted. A remark that changes a flight must still untick
+    // it.
     values.put(SpreadsheetViews.REMARKS_SETTING, SpreadsheetViews.digestOf("survey"));
     int right = 0;
     for (int round = 0; round < QUESTION_ROUNDS_MAX; round++) {

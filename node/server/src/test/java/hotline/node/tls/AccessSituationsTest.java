@@ -46,7 +46,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(120)
 class AccessSituationsTest {
-
   private static ServedLine line;
   private static Path data;
   private static Accounts accounts;
